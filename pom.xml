@@ -28,7 +28,7 @@
     <shellFiles.skip>false</shellFiles.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <!-- model and embedded-node override this with 17: the node jar runs on the machine's default java -->
+    <!-- embedded-node overrides this with 17: the node jar runs on the machine's default java -->
     <maven.compiler.release>25</maven.compiler.release>
 
     <archunit.version>1.5.0</archunit.version>

@@ -3,7 +3,7 @@
 
 const $ = id => document.getElementById(id);
 /** A slow frame is made up for, a tab that was hidden is not. */
-const MOST_FRAME_MILLIS = 250;
+const MAX_FRAME_MILLIS = 250;
 const PLAY = 'M5 3.5v13l11.5-6.5z';
 const PAUSE = 'M4.5 4h4v12h-4zM11.5 4h4v12h-4z';
 
@@ -193,7 +193,7 @@ let last = performance.now();
 /** Whether the reader has pressed Play though nothing is left to wait for. */
 let isWanted = false;
 function frame(time) {
-  const passed = Math.max(0, Math.min(MOST_FRAME_MILLIS, time - last));
+  const passed = Math.max(0, Math.min(MAX_FRAME_MILLIS, time - last));
   last = time;
   isWanted &&= !!told.quiet;
   if (isPlaying && told.quiet && !isWanted) {

@@ -9,7 +9,7 @@ const ICONS = {
 /** A narrower button has room for its icon only; in the pixels of the scene. */
 const MIN_WORDED = 50;
 /** The scene of a large screen is magnified, so that a class can read it. */
-const USUAL_SIZE = {width: 700, height: 380};
+const DEFAULT_SIZE = {width: 700, height: 380};
 
 const element = (tag, className, parent, text) => {
   const made = document.createElement(tag);
@@ -34,7 +34,7 @@ class Picture {
 
   measure() {
     const {clientWidth, clientHeight} = $('picture');
-    const zoom = Math.max(1, Math.min(1.65, clientWidth / USUAL_SIZE.width, clientHeight / USUAL_SIZE.height));
+    const zoom = Math.max(1, Math.min(1.65, clientWidth / DEFAULT_SIZE.width, clientHeight / DEFAULT_SIZE.height));
     this.width = Math.floor(clientWidth / zoom);
     this.height = Math.floor(clientHeight / zoom);
     for (const id of ['still', 'motion']) $(id).setAttribute('viewBox', `0 0 ${this.width} ${this.height}`);

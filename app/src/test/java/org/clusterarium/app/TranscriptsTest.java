@@ -32,7 +32,7 @@ class TranscriptsTest {
     private static final String EXPECTED = "\n----\n";
     private static final int WRITES_PER_SECOND = 50;
     private static final long TICK_MICROS = 100_000;
-    private static final long PATIENCE_MICROS = 120_000_000;
+    private static final long TIMEOUT_MICROS = 120_000_000;
 
     static List<Path> transcripts() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
@@ -93,7 +93,7 @@ class TranscriptsTest {
             while (!driver.run().isDone()) {
                 assertThat(lab.nowMicros())
                         .as("%s never ends", driver.run().waitsFor())
-                        .isLessThan(begin + PATIENCE_MICROS);
+                        .isLessThan(begin + TIMEOUT_MICROS);
                 lab.runFor(driver.advance() ? 1 : TICK_MICROS);
                 writes.consider(lab.latest(), lab.timeline());
             }

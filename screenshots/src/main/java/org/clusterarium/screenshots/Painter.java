@@ -21,11 +21,11 @@ import org.clusterarium.views.shell.WindowViewModel;
 /** The real window on JavaFX's headless platform, and pictures of it. */
 final class Painter implements AutoCloseable {
     /** The timeout of one step; a machine with much else to do takes long for the first window. */
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
     /** So many equal pictures in a row, one per pulse of JavaFX, and nothing moves any more. */
     private static final int STILL = 3;
 
-    private static final int MOST_PULSES = 200;
+    private static final int MAX_PULSES = 200;
     /** The window looks closer at a deployment after a while: pictures show it with all answers. */
     private static final long SETTLING_MICROS = 5_000_000;
 
@@ -111,7 +111,7 @@ final class Painter implements AutoCloseable {
     WritableImage still() {
         WritableImage last = onFx(this::draw);
         int equal = 1;
-        for (int pulse = 0; pulse < MOST_PULSES && equal < STILL; pulse++) {
+        for (int pulse = 0; pulse < MAX_PULSES && equal < STILL; pulse++) {
             awaitPlanning();
             boolean isReady = onFx(() -> picture.scene().isReady(view.viewModel()));
             WritableImage next = nextPulse();
@@ -137,7 +137,7 @@ final class Painter implements AutoCloseable {
 
     /** The window makes plans beside its own thread. */
     private static void awaitPlanning() {
-        if (!ForkJoinPool.commonPool().awaitQuiescence(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!ForkJoinPool.commonPool().awaitQuiescence(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("A plan is being made for ever");
         }
     }
@@ -190,7 +190,7 @@ final class Painter implements AutoCloseable {
     }
 
     private static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return future.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class FxStage {
     private static final AtomicBoolean STARTED = new AtomicBoolean();
     private static final int DEADLINE_SECONDS = 30;
     /** A few lines of text on an empty page draw more than the rest. */
-    private static final double MOST_EMPTY = 0.985;
+    private static final double MAX_EMPTY = 0.985;
 
     private FxStage() {}
 
@@ -115,7 +115,7 @@ public final class FxStage {
         int most = Collections.max(colours.values());
         assertThat((double) most / width / height)
                 .as("part of " + name + " that is empty")
-                .isLessThan(MOST_EMPTY);
+                .isLessThan(MAX_EMPTY);
         try {
             Path file = Path.of("target", "renders", name + ".png");
             Files.createDirectories(file.getParent());

@@ -454,13 +454,13 @@ public final class SampleOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<List<UnfinishedOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> unfinished() {
         asked.add("left");
         return answer(left);
     }
 
     @Override
-    public CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
         asked.add("resumeLeft " + id);
         return refusal.isPresent()
                 ? failed()
@@ -468,7 +468,7 @@ public final class SampleOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<OperationProgress> rollBackLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
         asked.add("rollBackLeft " + id);
         return refusal.isPresent() ? failed() : begin(taken(id).recovery().rollBack(), pace);
     }

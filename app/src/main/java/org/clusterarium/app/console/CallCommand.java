@@ -77,7 +77,7 @@ final class CallCommand extends ServerCommand {
     /** Returns 1 if the mode does not permit the command, or a node did not carry it out. {@code --operate} is the consent to changes. */
     private int send(Connection connection, NodeCommand command) {
         NodeReply described = connection.ask(connection.addresses().getFirst(), "COMMAND", "INFO", command.name());
-        CommandTable table = CommandTable.parse(described, new NodeReply.Nothing());
+        CommandTable table = CommandTable.parse(described, new NodeReply.Nil());
         Verdict verdict = Verdict.of(connection.gateway().mode(), command, table.traits(command));
         if (verdict == Verdict.UNKNOWN && !described.isOk()) {
             return console.failed("The server does not describe " + command.words() + ": " + described.complaint());

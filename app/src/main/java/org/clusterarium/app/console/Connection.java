@@ -108,7 +108,7 @@ public record Connection(
 
     /** Also finds nodes that no longer answer. */
     private Connection of(List<NodeAddress> nodes) {
-        List<NodeObservation> told = new Survey(gateway.watcher(), gateway.routes()).of(nodes);
+        List<NodeObservation> told = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
         MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
         return new Connection(
                 gateway,
@@ -151,7 +151,7 @@ public record Connection(
                             troubles)
                     .with(sentinels());
         }
-        return new Inspector(gateway.watcher(), gateway.routes(), now)
+        return new Inspector(gateway.forPolling(), gateway.routes(), now)
                 .watchedBy(sentinels())
                 .of(answers, Map.of(), measures);
     }
@@ -167,16 +167,16 @@ public record Connection(
     }
 
     NodeReply ask(NodeAddress node, String name, String... arguments) {
-        return gateway.watcher().ask(node, NodeCommand.of(name, arguments));
+        return gateway.forPolling().ask(node, NodeCommand.of(name, arguments));
     }
 
     StoredFactsReader storedFacts(KnownServers known) {
-        return new StoredFactsReader(gateway.watcher(), gateway.routes(), secrets, known);
+        return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known);
     }
 
     /** @param folder for copies of data */
     OperationContext context(Path folder) {
-        return new OperationContext(gateway.carryingOut(), secrets, gateway, folder);
+        return new OperationContext(gateway.forSteps(), secrets, gateway, folder);
     }
 
     /** Why nodes do not answer, and what to do, in sentences. */
@@ -232,7 +232,7 @@ public record Connection(
 
     private Optional<NodeId> idAt(String text) {
         NodeReader reader =
-                new NodeReader(gateway.watcher(), WallClock::micros, new ReaderContext(gateway.routes()::announced));
+                new NodeReader(gateway.forPolling(), WallClock::micros, new ReaderContext(gateway.routes()::announced));
         return address(text)
                 .flatMap(address -> reader.read(address, Optional.empty())
                         .toCompletableFuture()

@@ -63,7 +63,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
             Connection.SentinelLookup sentinels =
                     new Connection.SentinelLookup(gateway, environment.sentinelSecret(request), settings.seeds());
             List<NodeAddress> seeds = settings.seeds();
-            MappedSurvey survey = MappedSurvey.of(gateway.watcher(), seeds, settings.addressMap());
+            MappedSurvey survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
             List<Trouble> atFirst = troubles.now();
             boolean mayBeSentinels =
                     survey.answers().isEmpty() && !troubles.speaking(seeds).isEmpty();
@@ -71,7 +71,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
                 seeds = sentinels.known().servers().stream()
                         .map(settings.addressMap()::reachable)
                         .toList();
-                survey = MappedSurvey.of(gateway.watcher(), seeds, settings.addressMap());
+                survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
             }
             boolean isEnough = !options.needsServers() && !sentinels.known().isEmpty();
             if (survey.answers().isEmpty() && !isEnough) {
@@ -83,7 +83,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
                 audit.knownAs(guard.recognised(places));
                 audit.beforeOperating();
             }
-            gateway.patience(options.limits().commandTimeout());
+            gateway.timeout(options.limits().commandTimeout());
             gateway.routes(survey.routes());
             List<NodeObservation> answers = NodeObservation.inGroups(survey.answers(), sentinels.known());
 
@@ -101,13 +101,13 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
     /** The seeds, and addresses to which the nodes send clients: a question shows whether a server is there. */
     private static List<NodeAddress> expected(
             ServerGateway gateway, List<NodeAddress> seeds, List<NodeAddress> announced) {
-        announced.forEach(address -> gateway.watcher().ask(address, NodeCommand.of("PING")));
+        announced.forEach(address -> gateway.forPolling().ask(address, NodeCommand.of("PING")));
         return Stream.concat(seeds.stream(), announced.stream()).toList();
     }
 
     private ServerGateway gateway(
             Options options, ConnectionSettings settings, SecretSupplier secrets, Listeners listeners) {
-        ServerGateway gateway = ServerGateway.brief(new GatewayOptions(
+        ServerGateway gateway = ServerGateway.forCommandLine(new GatewayOptions(
                 options.mode(),
                 secrets,
                 options.limits(),
@@ -116,7 +116,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
                 environment.tunnel(settings),
                 listeners));
         gateway.trustOnly(settings.known());
-        gateway.patience(GatewayLimits.REMOTE.commandTimeout());
+        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         return gateway;
     }
 
@@ -150,8 +150,8 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
 
     /** Explains why a server answers, but does not tell this user what it is. */
     private static String refusal(ServerGateway gateway, SecretSupplier secrets, NodeAddress seed) {
-        NodeReply told = gateway.watcher().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
-        if (!(told instanceof NodeReply.Failure refused)) {
+        NodeReply told = gateway.forPolling().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
+        if (!(told instanceof NodeReply.Error refused)) {
             return "No usable answer from " + seed.hostAndPort() + ".";
         }
         String user = secrets.secretFor(seed).flatMap(NodeSecret::user).orElse("default");

@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
         description =
                 "Predicts how long writes would stop if hosts died. It simulates a copy and does not change your servers.")
 final class ForecastCommand extends SimulationCommand {
-    private static final int MOST_RUNS = 100_000;
+    private static final int MAX_RUNS = 100_000;
 
-    private static final int MOST_BARS = 20;
+    private static final int MAX_BARS = 20;
     private static final int BAR_WIDTH = 50;
     private static final double MICROS_PER_MILLI = 1_000;
 
@@ -84,8 +84,8 @@ final class ForecastCommand extends SimulationCommand {
                             ? "Ask for a loss or for --rolling-restart, one at a time."
                             : "Say what is lost, with --kill or --cut, or ask for a --rolling-restart.");
         }
-        if (runs < 1 || runs > MOST_RUNS) {
-            throw bad("The number of runs must be 1 to " + MOST_RUNS + ", not " + runs);
+        if (runs < 1 || runs > MAX_RUNS) {
+            throw bad("The number of runs must be 1 to " + MAX_RUNS + ", not " + runs);
         }
         if (moreReplicas < 0 || moreReplicas > 5) {
             throw bad("Further replicas must be 0 to 5, not " + moreReplicas);
@@ -123,7 +123,7 @@ final class ForecastCommand extends SimulationCommand {
         ForecastWriter writer = new ForecastWriter(Messages.of(ForecastWriter.class, "Forecast", Locale.ENGLISH));
         out.println(writer.sentence(forecast));
         writer.details(forecast, address -> address).forEach(line -> out.println("  " + line));
-        Histogram histogram = forecast.histogram(MOST_BARS);
+        Histogram histogram = forecast.histogram(MAX_BARS);
         int[] bars = histogram.bars();
         int most = Math.max(1, java.util.Arrays.stream(bars).max().orElse(1));
         for (int i = 0; i < bars.length; i++) {

@@ -153,7 +153,7 @@ final class HealthReport {
                 exitCode() == 0,
                 health.state(),
                 Stream.concat(health.findings().stream(), health.accepted().stream())
-                        .map(finding -> new Found(
+                        .map(finding -> new FindingEntry(
                                 finding.severity(),
                                 finding.state(),
                                 health.accepted().contains(finding),
@@ -166,9 +166,9 @@ final class HealthReport {
                         .toList());
     }
 
-    record Document(boolean ok, HealthState state, List<Found> findings, List<Unreached> troubles) {}
+    record Document(boolean ok, HealthState state, List<FindingEntry> findings, List<Unreached> troubles) {}
 
-    record Found(
+    record FindingEntry(
             Finding.Severity severity,
             HealthState state,
             boolean accepted,

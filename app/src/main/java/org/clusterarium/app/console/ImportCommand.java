@@ -65,7 +65,7 @@ final class ImportCommand extends OperationCommand.Throttled {
         OptionalInt chosen = database == null ? OptionalInt.empty() : OptionalInt.of(database);
         SortedMap<Integer, Long> filled;
         try {
-            filled = OutsideServer.databases(cluster.connection().gateway().watcher(), source);
+            filled = OutsideServer.databases(cluster.connection().gateway().forPolling(), source);
         } catch (RefusedException refused) {
             if (refused.reason().what() == PlanObstacle.SILENT) {
                 throw refused;
@@ -80,7 +80,7 @@ final class ImportCommand extends OperationCommand.Throttled {
                 .filter(answer -> answer.self().filter(ClusterNode::isMaster).isPresent())
                 .map(NodeObservation::address)
                 .toList();
-        KeyFormat.require(cluster.connection().gateway().watcher(), source, masters);
+        KeyFormat.require(cluster.connection().gateway().forPolling(), source, masters);
         SortedMap<Integer, Integer> databases = ImportPlanner.databases(
                 filled.keySet(),
                 chosen,

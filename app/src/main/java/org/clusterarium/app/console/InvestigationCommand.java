@@ -69,7 +69,7 @@ abstract class InvestigationCommand extends ServerCommand {
 
     private static Investigator investigator(Connection connection) {
         return new NodeInvestigator(
-                new NodeInvestigator.Ways(connection.gateway(), connection.secrets()), connection.addresses());
+                new NodeInvestigator.Access(connection.gateway(), connection.secrets()), connection.addresses());
     }
 
     /** Which nodes are not in the table, why, and the way out. */
@@ -134,7 +134,7 @@ abstract class InvestigationCommand extends ServerCommand {
                 "--kill closes connections. The clients can connect again."
             })
     static final class Clients extends InvestigationCommand {
-        private static final int MOST_SHOWN = 10;
+        private static final int MAX_SHOWN = 10;
 
         @Option(names = "--by-address", description = "One row for each address.")
         private boolean byAddress;
@@ -176,7 +176,7 @@ abstract class InvestigationCommand extends ServerCommand {
             String connections = Counted.of(found.size(), "connection") + " of " + name;
             if (!console.json()) {
                 found.stream()
-                        .limit(MOST_SHOWN)
+                        .limit(MAX_SHOWN)
                         .forEach(client -> console.println(client.address() + " " + client.text("name") + " on "
                                 + client.node().hostAndPort()));
             }
@@ -233,7 +233,7 @@ abstract class InvestigationCommand extends ServerCommand {
                 "All others show a sample of their commands with MONITOR."
             })
     static final class Hotkeys extends InvestigationCommand {
-        private static final int MOST_SECONDS = 300;
+        private static final int MAX_SECONDS = 300;
 
         @Option(names = "--clients", description = "Also say which clients use the keys. This needs MONITOR.")
         private boolean clients;
@@ -253,12 +253,12 @@ abstract class InvestigationCommand extends ServerCommand {
 
         @Override
         int run() throws IOException {
-            if (seconds < 1 || seconds > MOST_SECONDS) {
-                throw bad("--seconds can be 1 to " + MOST_SECONDS + ".");
+            if (seconds < 1 || seconds > MAX_SECONDS) {
+                throw bad("--seconds can be 1 to " + MAX_SECONDS + ".");
             }
             Connection connection = connect(ConnectionMode.OPERATE, confirmation.name);
             Investigator nodes = investigator(connection);
-            HotKeys.Way way = clients ? HotKeys.Way.MONITOR : nodes.hotKeyWay();
+            HotKeys.Method way = clients ? HotKeys.Method.MONITOR : nodes.hotKeyWay();
             console.note(new HotKeyWords(Locale.ENGLISH).cost(way, seconds));
             if (!yes && !console.isConfirmed("Start? Type yes: ")) {
                 return console.failed("Nothing was started. --yes starts without asking.");

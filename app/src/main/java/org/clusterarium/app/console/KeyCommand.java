@@ -239,7 +239,7 @@ abstract class KeyCommand extends ServerCommand {
         @Mixin
         private final TableReport table = new TableReport();
 
-        private final List<KeySearch.Found> found = new ArrayList<>();
+        private final List<KeySearch.Match> found = new ArrayList<>();
         private long toldNanos;
         private long seen;
         private long all;
@@ -284,7 +284,7 @@ abstract class KeyCommand extends ServerCommand {
         }
 
         @Override
-        public void found(KeySearch.Found key) {
+        public void found(KeySearch.Match key) {
             found.add(key);
         }
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Starts a test cluster, prints its addresses, and stops it at Ctrl-C.")
 final class LabRunCommand extends BaseCommand {
-    private static final String USUAL_FOLDER = "clusterarium-tls";
+    private static final String DEFAULT_FOLDER = "clusterarium-tls";
 
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -45,7 +45,7 @@ final class LabRunCommand extends BaseCommand {
             paramLabel = "FOLDER",
             description =
                     "Use TLS with ca.crt, redis.crt and redis.key of this folder. The lab makes them if they are missing (default "
-                            + USUAL_FOLDER + ").")
+                            + DEFAULT_FOLDER + ").")
     private @Nullable Path folder;
 
     /** Returns only when its thread is interrupted, or after a rehearsal. When the process ends, the lab cleans up in its shutdown hook. */
@@ -57,7 +57,7 @@ final class LabRunCommand extends BaseCommand {
         try (EmbeddedLab lab = start(options, transport)) {
             long nanos = System.nanoTime() - start;
             console.tell(() -> document(lab, options, transport, nanos), () -> print(lab, options, transport, nanos));
-            if (!Rehearsal.run(environment, lab.seeds().get(0))) {
+            if (!TrainingCommands.run(environment, lab.seeds().get(0))) {
                 new CountDownLatch(1).await();
             }
         } catch (LabStartException e) {
@@ -132,7 +132,7 @@ final class LabRunCommand extends BaseCommand {
         if (folder != null) {
             return new LabTls(folder);
         }
-        return isSecured ? new LabTls(Path.of(USUAL_FOLDER)) : LabTransport.PLAIN;
+        return isSecured ? new LabTls(Path.of(DEFAULT_FOLDER)) : LabTransport.PLAIN;
     }
 
     private static Document document(EmbeddedLab lab, LabOptions options, LabTransport transport, long nanos) {

@@ -96,7 +96,7 @@ final class LabTestCommand extends BaseCommand {
             paramLabel = "SECONDS",
             description =
                     "Exit with 1 if the application recovers so much later than the servers (default ${DEFAULT-VALUE}).")
-    private long patienceSeconds = LabTestOptions.DEFAULT.patience().toSeconds();
+    private long timeoutSeconds = LabTestOptions.DEFAULT.timeout().toSeconds();
 
     @Option(
             names = "--start-timeout",
@@ -135,7 +135,7 @@ final class LabTestCommand extends BaseCommand {
                 Optional.ofNullable(server),
                 basePort,
                 nodeTimeoutMillis,
-                Duration.ofSeconds(patienceSeconds),
+                Duration.ofSeconds(timeoutSeconds),
                 Duration.ofSeconds(startSeconds),
                 faults.stream().map(TestedFault::of).toList());
     }

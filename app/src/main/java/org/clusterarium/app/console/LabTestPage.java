@@ -29,7 +29,7 @@ final class LabTestPage {
                 new Block.Paragraph(report.servers() + (options.hasSentinels() ? " with Sentinels" : " as a cluster")
                         + ", node timeout "
                         + Explanation.seconds(options.nodeTimeoutMillis()) + ". The application had "
-                        + Explanation.seconds(options.patience().toMillis()) + " to recover after the servers."),
+                        + Explanation.seconds(options.timeout().toMillis()) + " to recover after the servers."),
                 overview,
                 new Block.Heading(
                         3, "When the application failed (wide bars), and how long the servers needed (thin bars)"),

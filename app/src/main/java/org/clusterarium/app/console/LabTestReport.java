@@ -21,7 +21,7 @@ import org.clusterarium.simulator.survival.Play;
  */
 record LabTestReport(
         LabTestOptions options, Limits limits, String servers, List<Outcome> outcomes, Optional<String> problem) {
-    private static final int MOST_LISTED_WRITES = 10_000;
+    private static final int MAX_LISTED_WRITES = 10_000;
 
     List<String> violations(Outcome outcome) {
         return limits.violations(outcome);
@@ -116,7 +116,7 @@ record LabTestReport(
                 outcome.errors(),
                 outcome.output(),
                 outcome.lost().stream()
-                        .limit(MOST_LISTED_WRITES)
+                        .limit(MAX_LISTED_WRITES)
                         .map(write -> new LostWrite(write.atMillis(), write.command(), write.key()))
                         .toList());
     }

@@ -216,10 +216,10 @@ final class MigrateCommand extends ServerCommand {
                 settings.addressMap(),
                 environment.tunnel(settings),
                 ExchangeListener.NONE);
-        try (ServerGateway gateway = ServerGateway.brief(options)) {
+        try (ServerGateway gateway = ServerGateway.forCommandLine(options)) {
             return !settings.user().isEmpty()
                     || settings.seeds().stream()
-                            .noneMatch(seed -> gateway.watcher()
+                            .noneMatch(seed -> gateway.forPolling()
                                     .ask(seed, NodeCommand.of("DBSIZE"))
                                     .isOk());
         }

@@ -323,7 +323,7 @@ final class NodeCommands {
             Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
             String[] setting = words.getLast().split("=", 2);
             return cluster.with(ConfigurationChange.plan(
-                    cluster.connection().gateway().watcher(),
+                    cluster.connection().gateway().forPolling(),
                     cluster.picture(),
                     cluster.connection().answers().stream()
                             .filter(answer -> isMeant.test(answer.id().orElseThrow()))

@@ -50,7 +50,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. They return 1 if it did not reach its end. */
 abstract class OperationCommand extends ServerCommand {
     private static final String DEFAULT_PIPELINE = "64";
-    private static final int LEAST_TIMEOUT_MILLIS = 100;
+    private static final int MIN_TIMEOUT_MILLIS = 100;
 
     @Option(
             names = {"--yes", "--cluster-yes"},
@@ -169,8 +169,8 @@ abstract class OperationCommand extends ServerCommand {
     @Override
     final int run() throws IOException {
         ConnectionRequest request = servers();
-        if (timeoutMillis < LEAST_TIMEOUT_MILLIS) {
-            throw bad("--timeout needs at least " + LEAST_TIMEOUT_MILLIS + " ms.");
+        if (timeoutMillis < MIN_TIMEOUT_MILLIS) {
+            throw bad("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
         } else if (openSlots < 1) {
             throw bad("--pipeline needs at least one slot.");
         }
@@ -383,7 +383,7 @@ abstract class OperationCommand extends ServerCommand {
         /** Asks servers that are not members yet. */
         JoinCandidates candidates() {
             return new JoinCandidates(
-                    connection.gateway().watcher(),
+                    connection.gateway().forPolling(),
                     connection.gateway().routes(),
                     way -> connection
                             .gateway()

@@ -36,7 +36,7 @@ final class OperationReport implements OperationListener {
     private static final long TELL_NEWS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int BAR = 30;
     private static final int MAX_DOUBTS = 5;
-    private static final int MOST_EXAMPLES = 3;
+    private static final int MAX_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** The journal lets the operation continue from any point. */
@@ -305,10 +305,10 @@ final class OperationReport implements OperationListener {
                 .orElseThrow()
                 .address();
         List<String> names = stray.slots().stream()
-                .limit(MOST_EXAMPLES)
-                .mapToObj(slot -> new SlotPlace(slot, 0).list(MOST_EXAMPLES))
-                .flatMap(list -> connection.gateway().watcher().ask(address, list).texts().stream())
-                .limit(MOST_EXAMPLES)
+                .limit(MAX_EXAMPLES)
+                .mapToObj(slot -> new SlotPlace(slot, 0).list(MAX_EXAMPLES))
+                .flatMap(list -> connection.gateway().forPolling().ask(address, list).texts().stream())
+                .limit(MAX_EXAMPLES)
                 .map(KeyName::of)
                 .toList();
         return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");

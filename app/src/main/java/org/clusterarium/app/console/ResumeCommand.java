@@ -41,7 +41,7 @@ final class ResumeCommand extends ServerCommand {
     private final Seeds seeds = new Seeds();
 
     @ArgGroup(exclusive = true)
-    private @Nullable Ways routes;
+    private @Nullable EndingOptions routes;
 
     @Option(
             names = "--dry-run",
@@ -122,12 +122,12 @@ final class ResumeCommand extends ServerCommand {
     }
 
     /** One way to end an operation that was left; returns the exit status. */
-    private interface Way {
+    private interface Ending {
         int go() throws IOException;
     }
 
     /** A node that is gone for good closes both ways, and would keep the cluster from every other operation. */
-    private static int orLeave(Way way) throws IOException {
+    private static int orLeave(Ending way) throws IOException {
         try {
             return way.go();
         } catch (RefusedException refused) {
@@ -197,7 +197,7 @@ final class ResumeCommand extends ServerCommand {
     }
 
     /** At most one of them. */
-    static final class Ways {
+    static final class EndingOptions {
         @Option(names = "--roll-back", description = "Undo the operation instead.")
         private boolean rollBack;
 

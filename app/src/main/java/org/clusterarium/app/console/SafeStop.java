@@ -8,13 +8,13 @@ import sun.misc.Signal;
 /** Ctrl-C and SIGTERM ask for a stop. The process ends when it has been made, or after some seconds without it. A second Ctrl-C ends it at once. */
 public final class SafeStop implements AutoCloseable {
     /** With what a process takes to end besides, less than 5 s. */
-    static final Duration PATIENCE = Duration.ofMillis(4_500);
+    static final Duration TIMEOUT = Duration.ofMillis(4_500);
 
     /** As shells have it for a process that a SIGINT has ended. */
     private static final int INTERRUPTED = 130;
 
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final Duration patience;
+    private final Duration timeout;
     private final String wayOn;
     private final Thread hook;
 
@@ -23,13 +23,13 @@ public final class SafeStop implements AutoCloseable {
      * @param wayOn what a person reads if the stop is not made in time: what may be half done, and how to go on
      */
     public SafeStop(Runnable stop, String wayOn) {
-        this(stop, wayOn, PATIENCE);
+        this(stop, wayOn, TIMEOUT);
     }
 
     /** Catches the signals, and waits at most this long for the safe point. */
-    SafeStop(Runnable stop, String wayOn, Duration patience) {
+    SafeStop(Runnable stop, String wayOn, Duration timeout) {
         this.wayOn = wayOn;
-        this.patience = patience;
+        this.timeout = timeout;
         this.hook = new Thread(() -> stop(stop), "safe-stop");
         Runtime.getRuntime().addShutdownHook(hook);
     }
@@ -39,7 +39,7 @@ public final class SafeStop implements AutoCloseable {
         Signal.handle(new Signal("INT"), again -> Runtime.getRuntime().halt(INTERRUPTED));
         stop.run();
         try {
-            if (!stopped.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!stopped.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 java.io.Console terminal = System.console();
                 boolean isInLine = terminal != null && terminal.isTerminal();
                 System.err.println((isInLine ? System.lineSeparator() : "") + "clusterarium: " + wayOn);

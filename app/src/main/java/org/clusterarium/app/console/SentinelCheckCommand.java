@@ -106,7 +106,7 @@ final class SentinelCheckCommand extends ServerCommand {
             if (sentinel.answers()) {
                 NodeReply reply =
                         connection.gateway().ask(sentinel.address(), NodeCommand.of("SENTINEL", "FLUSHCONFIG"));
-                if (reply instanceof NodeReply.Failure refused) {
+                if (reply instanceof NodeReply.Error refused) {
                     errors.put(sentinel.key(), refused.message());
                 }
             }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         })
 final class SetTimeoutCommand extends ServerCommand {
     /** With less, a cluster fails over whenever one of its machines is busy. */
-    private static final int LEAST_TIMEOUT_MILLIS = 100;
+    private static final int MIN_TIMEOUT_MILLIS = 100;
 
     private static final String NAME = "cluster-node-timeout";
     private static final String INTERRUPTED =
@@ -56,8 +56,8 @@ final class SetTimeoutCommand extends ServerCommand {
     @Override
     int run() throws IOException {
         String typed = words.getLast();
-        if (!typed.matches("[0-9]{1,9}") || Integer.parseInt(typed) < LEAST_TIMEOUT_MILLIS) {
-            throw bad("The node timeout comes last, as milliseconds from " + LEAST_TIMEOUT_MILLIS + " on: " + typed);
+        if (!typed.matches("[0-9]{1,9}") || Integer.parseInt(typed) < MIN_TIMEOUT_MILLIS) {
+            throw bad("The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);
         }
         long millis = Long.parseLong(typed);
         Connection connection = connect(request(beforeLast(words)), ConnectionMode.OPERATE, confirmation.name);
@@ -90,7 +90,7 @@ final class SetTimeoutCommand extends ServerCommand {
         }
         List<NodeAddress> nodes = connection.addresses();
         Rights.require(
-                connection.gateway().watcher(),
+                connection.gateway().forPolling(),
                 connection.secrets(),
                 nodes,
                 List.of("config|get", "config|rewrite", "config|set"));
@@ -111,7 +111,7 @@ final class SetTimeoutCommand extends ServerCommand {
 
     private static String timeoutOf(Connection connection, NodeAddress node) {
         NodeReply reply = connection.ask(node, "CONFIG", "GET", NAME);
-        if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
+        if (reply instanceof NodeReply.Array pair && pair.items().size() == 2) {
             return pair.items().get(1).text().orElseThrow();
         }
         throw new RefusedException(PlanObstacle.TELLS_NOTHING, node.hostAndPort(), reply.complaint());

@@ -36,14 +36,14 @@ final class DeploymentRecorder {
     private static final long MINUTE_MICROS = 60_000_000;
 
     /** So many minutes and changes wait while the disk is full. Older ones are dropped. */
-    private static final int MOST_WAITING = 600;
+    private static final int MAX_WAITING = 600;
 
     private final RemoteSession session;
     private final HistoryStore store;
     private final Path file;
     private final SlotSampler slots;
-    private final BlockingQueue<DeploymentSnapshot> changes = new ArrayBlockingQueue<>(MOST_WAITING);
-    private final BlockingQueue<Minute> minutes = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<DeploymentSnapshot> changes = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<Minute> minutes = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Set<Incident> written = new HashSet<>();
     private volatile Optional<DeploymentStatus> status = Optional.empty();
     private volatile Readings readings = new Readings(0, Map.of(), Map.of());

@@ -111,7 +111,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
      * eight deployments, 360 MB were in use after a quarter of an hour, and 67 MB of them were alive.
      */
     static final class HeapTrimmer {
-        private static final long LEAST_GROWTH_BYTES = 32 << 20;
+        private static final long MIN_GROWTH_BYTES = 32 << 20;
         /** A collection stops the window for a moment. */
         private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -121,7 +121,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         /** Collects all garbage if the heap has grown by half since the last time. */
         void consider() {
             if (System.nanoTime() - trimmedNanos >= PAUSE_NANOS
-                    && usedBytes() - aliveBytes >= Math.max(LEAST_GROWTH_BYTES, aliveBytes / 2)) {
+                    && usedBytes() - aliveBytes >= Math.max(MIN_GROWTH_BYTES, aliveBytes / 2)) {
                 System.gc();
                 aliveBytes = usedBytes();
                 trimmedNanos = System.nanoTime();

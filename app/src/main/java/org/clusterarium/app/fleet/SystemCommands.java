@@ -10,7 +10,7 @@ import org.clusterarium.model.text.OperatingSystem;
 
 /** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
 public final class SystemCommands {
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
     private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
     /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
     private static final String TOAST = String.join(
@@ -62,8 +62,8 @@ public final class SystemCommands {
         Process process = start(builder);
         Thread.startVirtualThread(() -> feed(process, input));
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(command.getFirst() + " did not end within " + PATIENCE_SECONDS + " s");
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException(command.getFirst() + " did not end within " + TIMEOUT_SECONDS + " s");
             } else if (process.exitValue() != 0) {
                 throw new IOException(command.getFirst() + " ended with exit code " + process.exitValue());
             }

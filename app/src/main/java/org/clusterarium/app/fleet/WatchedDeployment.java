@@ -17,10 +17,10 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.Examination;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.RecordedDay;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.incident.IncidentTracker;
@@ -103,13 +103,13 @@ final class WatchedDeployment {
             return Optional.empty();
         }
         status.ifPresent(before -> trackBefore(now, before.standing().health()));
-        if (!hasNews && micros - judgedMicros < FIGURES_MICROS && Examination.isAlike(judged, now)) {
+        if (!hasNews && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(judged, now)) {
             return status.flatMap(before -> track(now, before));
         }
         judged = now;
         judgedMicros = micros;
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, Map.of());
-        Standing standing = HealthJudge.stand(made, now, underWay, allowance);
+        HealthVerdict standing = HealthJudge.stand(made, now, underWay, allowance);
         tracked = now;
         tracker.note(now, standing.health());
         servers = made.observation();

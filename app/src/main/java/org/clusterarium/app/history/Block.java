@@ -26,10 +26,10 @@ final class Block {
     private static final int SEVEN_BITS = 0x7f;
     private static final int MORE = 0x80;
     /** A number takes no more. */
-    private static final int MOST_BYTES = 10;
+    private static final int MAX_BYTES = 10;
 
-    private static final int MOST_COLUMNS = 1_000;
-    private static final int MOST_ROWS = 100_000;
+    private static final int MAX_COLUMNS = 1_000;
+    private static final int MAX_ROWS = 100_000;
     /** Deflate makes shorter texts longer. */
     private static final int WORTH_DEFLATING = 32;
 
@@ -45,7 +45,7 @@ final class Block {
             Cursor cursor = new Cursor(bytes);
             int columns = (int) cursor.number();
             rows = (int) cursor.number();
-            if (columns > MOST_COLUMNS || rows > MOST_ROWS) {
+            if (columns > MAX_COLUMNS || rows > MAX_ROWS) {
                 throw new DamagedException(new IOException(columns + " columns, " + rows + " rows"));
             }
             starts = new int[columns + 1];
@@ -156,7 +156,7 @@ final class Block {
     private byte[] inflate(byte[] packed) throws DataFormatException {
         try (Inflater inflater = new Inflater(true)) {
             inflater.setInput(packed);
-            byte[] plain = new byte[rows * MOST_BYTES];
+            byte[] plain = new byte[rows * MAX_BYTES];
             return Arrays.copyOf(plain, inflater.inflate(plain));
         }
     }

@@ -25,7 +25,7 @@ import org.sqlite.SQLiteException;
  */
 final class Database implements AutoCloseable {
     private static final int VERSION = 1;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final int KIND_OF_ERROR = 0xff;
     private static final String[] SCHEMA = {
         "create table deployment(id integer primary key, name text not null unique)",
@@ -119,7 +119,7 @@ final class Database implements AutoCloseable {
             OwnerOnly.create(file);
         }
         SQLiteConfig config = new SQLiteConfig();
-        config.setBusyTimeout(PATIENCE_MILLIS);
+        config.setBusyTimeout(TIMEOUT_MILLIS);
         config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);

@@ -19,7 +19,7 @@ import org.clusterarium.model.history.Point;
  */
 final class FigureTable {
     private static final long MICROS_PER_HOUR = Tier.HOUR.micros(1);
-    private static final long MOST_MICROS_BY_MINUTE = 48 * MICROS_PER_HOUR;
+    private static final long MAX_MICROS_BY_MINUTE = 48 * MICROS_PER_HOUR;
     private static final Metric[] METRICS = Metric.values();
 
     private final Connection connection;
@@ -52,7 +52,7 @@ final class FigureTable {
 
     /** @see org.clusterarium.model.history.History#points */
     List<Point> points(long node, Metric metric, long fromMicros, long toMicros) throws SQLException, IOException {
-        if (toMicros - fromMicros <= MOST_MICROS_BY_MINUTE) {
+        if (toMicros - fromMicros <= MAX_MICROS_BY_MINUTE) {
             List<Point> minutes = minutes(node, metric, fromMicros, toMicros);
             long first = minutes.isEmpty() ? toMicros : minutes.getFirst().timeMicros();
             List<Point> all = first - fromMicros < MICROS_PER_HOUR

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public final class Http {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int READ_MILLIS = 30_000;
-    private static final int MOST_BYTES = 64 << 20;
+    private static final int MAX_BYTES = 64 << 20;
     private static final int SUCCESS = 2;
 
     private Http() {}
@@ -57,7 +57,7 @@ public final class Http {
                 throw new StatusException(host, connection.getResponseCode());
             }
             try (InputStream in = connection.getInputStream()) {
-                byte[] answer = in.readNBytes(MOST_BYTES);
+                byte[] answer = in.readNBytes(MAX_BYTES);
                 if (in.read() >= 0) {
                     throw new IOException("the answer is too long");
                 }

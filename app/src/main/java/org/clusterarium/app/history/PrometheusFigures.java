@@ -28,7 +28,7 @@ final class PrometheusFigures {
     private static final long HOUR = 3_600;
     private static final long LONGEST_BY_MINUTE = 48 * HOUR;
     /** Prometheus refuses more than 11,000. */
-    private static final long MOST_POINTS = 10_000;
+    private static final long MAX_POINTS = 10_000;
 
     private final String base;
     private final ObjectMapper json = new ObjectMapper();
@@ -56,7 +56,7 @@ final class PrometheusFigures {
             throws IOException {
         long to = toMicros / MICROS;
         long step = to - fromMicros / MICROS <= LONGEST_BY_MINUTE ? MINUTE : HOUR;
-        long from = Math.ceilDiv(Math.max(fromMicros / MICROS, to - MOST_POINTS * step), step) * step;
+        long from = Math.ceilDiv(Math.max(fromMicros / MICROS, to - MAX_POINTS * step), step) * step;
         Map<Target, NodeId> targets = from < to ? targets(nodes, from, to) : Map.of();
         if (targets.isEmpty()) {
             return Map.of();

@@ -15,12 +15,12 @@ import org.clusterarium.views.words.Quantities;
 
 /** A report on keys for a person: the largest groups of each kind. */
 public final class ReportText {
-    private static final int MOST_PREFIXES = 20;
-    private static final int MOST_SLOTS = 5;
+    private static final int MAX_PREFIXES = 20;
+    private static final int MAX_SLOTS = 5;
     /** How many large keys of each type are listed. */
-    private static final int MOST_LARGE = 5;
+    private static final int MAX_LARGE = 5;
 
-    private static final int MOST_CHANGES = 10;
+    private static final int MAX_CHANGES = 10;
     private static final int NAME_WIDTH = 36;
 
     private static final Map<String, String> WORDS = Map.ofEntries(
@@ -59,7 +59,7 @@ public final class ReportText {
         out.println(quantities.count(report.all().keys()) + " keys take about "
                 + quantities.bytes(report.all().bytes()) + " of memory.");
         long all = report.all().bytes();
-        table("prefix", report.prefixes(), MOST_PREFIXES, all);
+        table("prefix", report.prefixes(), MAX_PREFIXES, all);
         table("type", inWords(report.types()), Integer.MAX_VALUE, all);
         table("size of a key", inWords(report.sizes()), Integer.MAX_VALUE, all);
         table("expires", inWords(report.lifetimes()), Integer.MAX_VALUE, all);
@@ -67,15 +67,15 @@ public final class ReportText {
                 "largest slots",
                 report.slots().stream()
                         .sorted(KeyGroup.BY_MEMORY)
-                        .limit(MOST_SLOTS)
+                        .limit(MAX_SLOTS)
                         .toList(),
-                MOST_SLOTS,
+                MAX_SLOTS,
                 all);
         heading("largest keys", "elements");
         for (KeyType type : KeyType.values()) {
             report.largest().stream()
                     .filter(key -> key.type() == type)
-                    .limit(MOST_LARGE)
+                    .limit(MAX_LARGE)
                     .forEach(this::row);
         }
     }
@@ -103,11 +103,11 @@ public final class ReportText {
         out.println(
                 "Since then, the keys take " + quantities.bytes(Math.abs(grown)) + (grown < 0 ? " less." : " more."));
         List<KeyGroup> changes = now.prefixGrowth(before);
-        table("grown", changes.stream().filter(change -> change.bytes() > 0).toList(), MOST_CHANGES, 0);
+        table("grown", changes.stream().filter(change -> change.bytes() > 0).toList(), MAX_CHANGES, 0);
         table(
                 "shrunk",
                 changes.reversed().stream().filter(change -> change.bytes() < 0).toList(),
-                MOST_CHANGES,
+                MAX_CHANGES,
                 0);
     }
 

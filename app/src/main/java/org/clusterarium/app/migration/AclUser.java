@@ -29,7 +29,7 @@ record AclUser(String name, List<String> flags, String commands, List<String> se
 
     private static AclUser of(String name, NodeReply reply) {
         Map<String, NodeReply> fields = reply.fields();
-        NodeReply none = new NodeReply.Nothing();
+        NodeReply none = new NodeReply.Nil();
         return new AclUser(
                 name,
                 texts(fields.getOrDefault("flags", none)),
@@ -41,7 +41,7 @@ record AclUser(String name, List<String> flags, String commands, List<String> se
 
     private static String commands(NodeReply rules) {
         return rules.fields()
-                .getOrDefault("commands", new NodeReply.Nothing())
+                .getOrDefault("commands", new NodeReply.Nil())
                 .text()
                 .orElse("-@all");
     }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * up, and no command has changed it meanwhile. It is read again after its repair.
  */
 final class Comparison implements AutoCloseable {
-    private static final int MOST_SUSPECTS = 2_000;
+    private static final int MAX_SUSPECTS = 2_000;
     private static final int MAX_REPAIRS = 3;
     private static final long WAIT_MILLIS = 5;
     private static final long IDLE_MILLIS = 25;
@@ -119,7 +119,7 @@ final class Comparison implements AutoCloseable {
         failure.ifPresent(why -> {
             throw why;
         });
-        while (replay.staleKeys() < MOST_SUSPECTS && !suspects.isEmpty()) {
+        while (replay.staleKeys() < MAX_SUSPECTS && !suspects.isEmpty()) {
             Suspect suspect = suspects.element();
             if (Boolean.FALSE.equals(watched.remove(suspect.key()))
                     && !replay.isInDoubt(suspect.key())
@@ -237,13 +237,13 @@ final class Comparison implements AutoCloseable {
 
     private void paced(List<Key> keys, Consumer<List<Key>> check) {
         proceed();
-        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MOST_SUSPECTS) {
+        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MAX_SUSPECTS) {
             Pace.sleep(WAIT_MILLIS);
             proceed();
         }
         check.accept(keys);
         progress.pace.used(keys.size());
-        if (unequal.size() >= MOST_SUSPECTS) {
+        if (unequal.size() >= MAX_SUSPECTS) {
             confirm();
         }
     }
@@ -278,7 +278,7 @@ final class Comparison implements AutoCloseable {
     private void findExtra(List<Key> keys) {
         Map<Key, NodeReply> found = source.about(run.from.last(), keys, key -> NodeCommand.of("EXISTS", key));
         keys.stream()
-                .filter(key -> !new NodeReply.Whole(1).equals(found.get(key)))
+                .filter(key -> !new NodeReply.Int(1).equals(found.get(key)))
                 .forEach(unequal::add);
     }
 

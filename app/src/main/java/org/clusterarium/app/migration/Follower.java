@@ -38,7 +38,7 @@ final class Follower implements AutoCloseable {
     private static final int ROUND_BYTES = 1 << 20;
     private static final int STALE_KEYS = 1_000;
     /** With more, the streams wait until some were copied. */
-    private static final int MOST_STALE_KEYS = 100_000;
+    private static final int MAX_STALE_KEYS = 100_000;
 
     private static final long CHECKPOINT_MILLIS = 500;
 
@@ -119,7 +119,7 @@ final class Follower implements AutoCloseable {
         if (copying.isPresent()) {
             hasMore = reading(copying.get().spool, () -> copy(copying.get()));
         } else {
-            boolean isBehind = replay.staleKeys() > MOST_STALE_KEYS;
+            boolean isBehind = replay.staleKeys() > MAX_STALE_KEYS;
             for (Cursor cursor : isBehind ? List.<Cursor>of() : List.copyOf(cursors.values())) {
                 hasMore |= reading(cursor.spool, () -> replay(cursor));
             }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks one side of a migration what it has and permits. Changes nothing. */
 final class Inspection {
-    private static final int USUAL_DATABASES = 16;
+    private static final int DEFAULT_DATABASES = 16;
 
     private final Side side;
     private final Links links;
@@ -169,7 +169,7 @@ final class Inspection {
             return (int) configured.getAsLong();
         }
         int count = 1;
-        while (count < USUAL_DATABASES
+        while (count < DEFAULT_DATABASES
                 && links.send(first, List.of(Transaction.select(count), Transaction.select(0)))
                         .getFirst()
                         .isOk()) {
@@ -188,7 +188,7 @@ final class Inspection {
             return Optional.of("unknown command PSYNC");
         }
         for (NodeCommand needed : List.of(NodeCommand.of("REPLCONF"), KeyValue.ROLE)) {
-            if (links.tryAsk(first, needed) instanceof NodeReply.Failure error) {
+            if (links.tryAsk(first, needed) instanceof NodeReply.Error error) {
                 return Optional.of(error.message());
             }
         }

@@ -33,7 +33,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         List<NodeReply> parts = role.items();
         return parts.size() > 1
                         && parts.getFirst().equals(NodeReply.Text.of("master"))
-                        && parts.get(1) instanceof NodeReply.Whole offset
+                        && parts.get(1) instanceof NodeReply.Int offset
                 ? OptionalLong.of(offset.value())
                 : OptionalLong.empty();
     }
@@ -59,7 +59,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         List<List<Key>> portions = new ArrayList<>();
         long bytes = 0;
         for (Key key : keys) {
-            long size = sizes.get(key) instanceof NodeReply.Whole known ? known.value() : 0;
+            long size = sizes.get(key) instanceof NodeReply.Int known ? known.value() : 0;
             if (portions.isEmpty() || portions.getLast().size() == PORTION_KEYS || bytes + size > PORTION_BYTES) {
                 portions.add(new ArrayList<>());
                 bytes = 0;
@@ -78,7 +78,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
 
     private static Optional<KeyValue> of(NodeAddress master, Key key, List<NodeReply> replies, boolean isExact) {
         for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i) instanceof NodeReply.Failure error) {
+            if (replies.get(i) instanceof NodeReply.Error error) {
                 MigrationException refusal = MigrationException.answered(
                         master, questions(key, isExact).get(i).name(), error);
                 if (!refusal.isTransient()) {
@@ -88,7 +88,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
             }
         }
         List<NodeReply> parts = isExact ? replies.getLast().items() : replies;
-        if (parts.size() < 2 || !(parts.get(1) instanceof NodeReply.Whole expiry)) {
+        if (parts.size() < 2 || !(parts.get(1) instanceof NodeReply.Int expiry)) {
             return Optional.empty();
         }
         // -2: the key was deleted between the two questions

@@ -22,7 +22,7 @@ final class Libraries {
     /** The code of each library by its name; none if the server has no functions, or this user may not read them. */
     static Map<String, String> at(Links links, NodeAddress server) {
         NodeReply reply = links.tryAsk(server, LIST);
-        if (reply instanceof NodeReply.Failure error
+        if (reply instanceof NodeReply.Error error
                 && MigrationException.answered(server, "FUNCTION", error).isTransient()) {
             throw MigrationException.answered(server, "FUNCTION", error);
         }

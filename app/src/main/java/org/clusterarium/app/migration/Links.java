@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections of one thread to the servers of one side. All methods block, and throw a {@link MigrationException} if a server does not answer. */
 final class Links implements AutoCloseable {
-    private static final long PATIENCE_MILLIS = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
     /** A server decodes at least so much of a large value in a millisecond. */
     private static final int BYTES_PER_MILLI = 2_000;
     /** The system takes so much without waiting for the server. */
@@ -100,12 +100,12 @@ final class Links implements AutoCloseable {
     private static void write(DirectSocket connection, List<NodeCommand> commands) throws IOException {
         CommandBuffer buffer = new CommandBuffer();
         commands.forEach(buffer::add);
-        long patience = PATIENCE_MILLIS + buffer.length() / BYTES_PER_MILLI;
-        connection.patience(patience);
+        long timeout = TIMEOUT_MILLIS + buffer.length() / BYTES_PER_MILLI;
+        connection.timeout(timeout);
         // a socket has no time limit for writing, and a suspended server takes nothing
         CompletableFuture<Void> written = new CompletableFuture<>();
         if (buffer.length() > BUFFERED_BYTES) {
-            var unused = written.orTimeout(patience, TimeUnit.MILLISECONDS).exceptionally(late -> {
+            var unused = written.orTimeout(timeout, TimeUnit.MILLISECONDS).exceptionally(late -> {
                 connection.close();
                 return null;
             });
@@ -178,7 +178,7 @@ final class Links implements AutoCloseable {
     }
 
     static NodeReply required(NodeAddress server, NodeCommand command, NodeReply reply) {
-        if (reply instanceof NodeReply.Failure error) {
+        if (reply instanceof NodeReply.Error error) {
             throw MigrationException.answered(server, command.name(), error);
         }
         return reply;

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class MigrationRun implements Migration {
-    private static final int MOST_SWITCH_TRIES = 20;
-    private static final int MOST_UNQUIET_SCANS = 3;
+    private static final int MAX_SWITCH_TRIES = 20;
+    private static final int MAX_UNQUIET_SCANS = 3;
     private static final long BETWEEN_TRIES_MILLIS = 2_000;
     private static final long CONNECT_MILLIS = 200;
 
@@ -150,11 +150,11 @@ public final class MigrationRun implements Migration {
                 wanted.done.complete(null);
             }
         } catch (MigrationException e) {
-            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MOST_UNQUIET_SCANS) {
+            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MAX_UNQUIET_SCANS) {
                 request.set(null);
                 wanted.done.completeExceptionally(
                         new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
-            } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MOST_SWITCH_TRIES) {
+            } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MAX_SWITCH_TRIES) {
                 progress.note(e.notice());
                 wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
             } else {
@@ -178,7 +178,7 @@ public final class MigrationRun implements Migration {
             throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
         } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
             return true;
-        } else if (wanted.tries++ == MOST_UNQUIET_SCANS) {
+        } else if (wanted.tries++ == MAX_UNQUIET_SCANS) {
             throw new MigrationException(Kind.STILL_WRITTEN, from.side().name());
         }
         current.comparison.isDue();

@@ -21,7 +21,7 @@ final class Pace {
 
     /** How many keys may be handled now; 0 if the caller must wait. */
     synchronized int allowed() {
-        return throttle.waitNanos(System.nanoTime()) > 0 ? 0 : throttle.mostKeys();
+        return throttle.waitNanos(System.nanoTime()) > 0 ? 0 : throttle.maxKeys();
     }
 
     synchronized void used(int keys) {

@@ -10,8 +10,8 @@ import org.clusterarium.model.migration.Notice;
 
 /** What the threads of a migration tell each other and the user. Any thread may use it. */
 final class Progress {
-    private static final int MOST_EXAMPLES = 100;
-    private static final int MOST_NOTES = 1_000;
+    private static final int MAX_EXAMPLES = 100;
+    private static final int MAX_NOTES = 1_000;
 
     final Pace pace = new Pace();
     final AtomicLong copiedKeys = new AtomicLong();
@@ -35,7 +35,7 @@ final class Progress {
     }
 
     void differs(Key key, MigrationStatus.Difference.Kind kind) {
-        if (differences.incrementAndGet() <= MOST_EXAMPLES) {
+        if (differences.incrementAndGet() <= MAX_EXAMPLES) {
             examples.add(new MigrationStatus.Difference(key.id(), kind));
         }
     }
@@ -45,7 +45,7 @@ final class Progress {
     }
 
     void note(Notice notice) {
-        if (notes.size() < MOST_NOTES) {
+        if (notes.size() < MAX_NOTES) {
             notes.add(notice);
         }
     }

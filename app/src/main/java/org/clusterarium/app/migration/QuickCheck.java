@@ -52,7 +52,7 @@ final class QuickCheck implements AutoCloseable {
 
     /** Proves that the source has all these keys. */
     List<Key> exist(List<Key> keys) {
-        return next(() -> askAtOnce("EXISTS", keys).equals(new NodeReply.Whole(keys.size())) ? List.of() : keys);
+        return next(() -> askAtOnce("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
     }
 
     /** Proves that the short strings among the keys are equal. Their expiry is left out if no key of either side has one. */
@@ -64,7 +64,7 @@ final class QuickCheck implements AutoCloseable {
                 Map<Key, NodeReply> one = source.about(run.from.last(), equal.keySet(), expiry);
                 Map<Key, NodeReply> other = target.about(run.to.last(), equal.keySet(), expiry);
                 equal.keySet()
-                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Whole at && at.equals(other.get(key))));
+                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at && at.equals(other.get(key))));
             }
             return keys.stream().filter(key -> !equal.containsKey(key)).toList();
         });
@@ -98,7 +98,7 @@ final class QuickCheck implements AutoCloseable {
     private NodeReply askAtOnce(String name, List<Key> keys) {
         Layout from = run.from.last();
         if (keys.isEmpty() || from.isCluster() || !from.isComplete() || run.streams.isScanning()) {
-            return new NodeReply.Nothing();
+            return new NodeReply.Nil();
         }
         NodeCommand command =
                 NodeCommand.of(Stream.concat(Stream.of(name), keys.stream()).toArray());

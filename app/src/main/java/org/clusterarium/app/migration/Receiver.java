@@ -101,7 +101,7 @@ final class Receiver implements AutoCloseable {
     }
 
     private String askToFollow(DirectSocket link, Optional<Spool> earlier) throws IOException {
-        link.patience(SILENCE_MILLIS);
+        link.timeout(SILENCE_MILLIS);
 
         link.ask(NodeCommand.of("REPLCONF", "capa", "eof", "capa", "psync2"));
         // without this version, Valkey 9 cannot send hashes whose fields expire. Other servers refuse the option
@@ -119,7 +119,7 @@ final class Receiver implements AutoCloseable {
         }
         if (answer.startsWith("-")) {
             MigrationException refusal =
-                    MigrationException.answered(master, "PSYNC", new NodeReply.Failure(answer.substring(1)));
+                    MigrationException.answered(master, "PSYNC", new NodeReply.Error(answer.substring(1)));
             boolean isForbidden = Set.of(Kind.NOT_PERMITTED, Kind.REFUSED)
                             .contains(refusal.notice().kind())
                     && !answer.contains("BGSAVE");
@@ -156,7 +156,7 @@ final class Receiver implements AutoCloseable {
     }
 
     private void follow(DirectSocket link, Spool spool) throws IOException {
-        link.patience(READ_MILLIS);
+        link.timeout(READ_MILLIS);
         byte[] buffer = new byte[BUFFER_BYTES];
         long began = Pace.millis();
         long heard = began;

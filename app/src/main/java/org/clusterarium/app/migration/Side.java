@@ -33,7 +33,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** One of the two deployments of a migration. Any thread may use it. */
 public final class Side {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final String name;
     private final String way;
@@ -65,7 +65,7 @@ public final class Side {
         this.seeds = seeds;
         this.sentinels = sentinels;
         known.addAll(servers);
-        gateway.patience(PATIENCE);
+        gateway.timeout(TIMEOUT);
     }
 
     public String name() {
@@ -77,7 +77,7 @@ public final class Side {
         long began = Pace.millis();
         Layout layout = ask();
         // a question fails at once if the server has closed the connection, as it does after each failover by Sentinels
-        last = layout.isComplete() || Pace.millis() - began > PATIENCE.toMillis() / 2 ? layout : ask();
+        last = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
         return last;
     }
 
@@ -88,7 +88,7 @@ public final class Side {
             // they may have promoted a replica on the other side of a partition
             return new Layout(false, List.of(), last.servers());
         }
-        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.watcher(), gateway.routes())
+        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
                 .of(named.map(List::of).orElse(List.copyOf(known))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.ofOthers(answers));
@@ -109,7 +109,7 @@ public final class Side {
                 .map(NodeObservation::address)
                 .toList();
         Map<NodeAddress, String> runIds = new HashMap<>();
-        NodeQueries.each(masters, master -> gateway.watcher().send(master, NodeCommand.of("INFO", "server")))
+        NodeQueries.each(masters, master -> gateway.forPolling().send(master, NodeCommand.of("INFO", "server")))
                 .forEach((master, reply) -> {
                     if (reply instanceof NodeReply.Text) {
                         // a service that hides the run id is at least told apart by its address
@@ -124,7 +124,7 @@ public final class Side {
         Layout layout = last;
         List<Notice> doubts = new ArrayList<>();
         Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
-        layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.watcher(), server)));
+        layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.forPolling(), server)));
         for (NodeAddress master : layout.addresses()) {
             InfoReply ofMaster = Objects.requireNonNull(infos.remove(master));
             infos.forEach((server, info) -> {
@@ -137,7 +137,7 @@ public final class Side {
     }
 
     private Optional<Notice> doubt(NodeAddress replica, InfoReply ofMaster) {
-        Optional<Long> refused = RefusedCommands.awaitReplica(gateway.watcher(), replica, ofMaster)
+        Optional<Long> refused = RefusedCommands.awaitReplica(gateway.forPolling(), replica, ofMaster)
                 .map(info -> NodeInfo.of(info).refusedWrites());
         return refused.isEmpty()
                 ? Optional.of(Notice.of(Kind.REPLICA_BEHIND, replica.hostAndPort()))
@@ -191,7 +191,7 @@ public final class Side {
 
     private boolean areSeedsReplicas() {
         List<String> roles = NodeQueries.each(
-                        seeds, seed -> gateway.watcher().send(seed, NodeCommand.of("INFO", "replication")))
+                        seeds, seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
                 .values()
                 .stream()
                 .filter(NodeReply::answered)
@@ -235,7 +235,7 @@ public final class Side {
 
     static MigrationException lost(NodeAddress server, IOException failure) {
         NodeReply why = FailureText.reply(failure);
-        return why instanceof NodeReply.Failure refusal
+        return why instanceof NodeReply.Error refusal
                         && Set.of("WRONGPASS", "NOAUTH").contains(refusal.code())
                 ? MigrationException.answered(server, "AUTH", refusal)
                 : new MigrationException(Kind.NO_ANSWER, server.hostAndPort(), why.complaint());

@@ -34,7 +34,7 @@ final class Streams implements AutoCloseable {
     /** Each try may make the source fork. */
     private static final long LONGEST_RETRY_MILLIS = 30_000;
 
-    private static final int MOST_DOUBLINGS = 8;
+    private static final int MAX_DOUBLINGS = 8;
 
     private final Side source;
     private final MigrationFolder folder;
@@ -143,7 +143,7 @@ final class Streams implements AutoCloseable {
                     notBeforeMillis = Pace.millis()
                             + Math.min(
                                     LONGEST_RETRY_MILLIS,
-                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MOST_DOUBLINGS));
+                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MAX_DOUBLINGS));
                 }
             }
             earlier.ifPresent(offered::remove);

@@ -149,7 +149,7 @@ final class Switch {
                 .links()
                 .exchange(Links.each(replicated, NodeCommand.of("WAIT", 1, REPLICAS_MILLIS)))
                 .values();
-        if (copies.contains(List.of(new NodeReply.Whole(0)))) {
+        if (copies.contains(List.of(new NodeReply.Int(0)))) {
             throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
         }
     }

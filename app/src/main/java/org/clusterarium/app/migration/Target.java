@@ -45,12 +45,12 @@ final class Target implements AutoCloseable {
 
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
     /** How long a write waits for a slot that is moving. After that the user is told. */
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private static final long DENIED_MILLIS = 10_000;
     private static final long RETRY_MILLIS = 20;
     private static final long SLOW_RETRY_MILLIS = 625;
-    private static final long USUAL_BULK_BYTES = 512 << 20;
+    private static final long DEFAULT_BULK_BYTES = 512 << 20;
 
     private final Side side;
     private final Links links;
@@ -62,7 +62,7 @@ final class Target implements AutoCloseable {
     private OptionalLong deniedMillis = OptionalLong.empty();
     private Expiring expiring = Expiring.NOTHING;
     private Consumer<NodeCommand> confirmed = command -> {};
-    private long longestWord = USUAL_BULK_BYTES;
+    private long longestWord = DEFAULT_BULK_BYTES;
 
     /** Throws unless the user has accepted the risk. */
     interface Risks {
@@ -108,7 +108,7 @@ final class Target implements AutoCloseable {
             }
             for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
                 longestWord =
-                        Math.min(longestWord, links.parameter(master, limit).orElse(USUAL_BULK_BYTES));
+                        Math.min(longestWord, links.parameter(master, limit).orElse(DEFAULT_BULK_BYTES));
             }
         }
     }
@@ -167,7 +167,7 @@ final class Target implements AutoCloseable {
                 Write write = framed.get(i + 1);
                 if (write.keys().isEmpty()) {
                     requireWritten(transaction, write.command(), results.get(i));
-                } else if (results.get(i) instanceof NodeReply.Failure || write.hasMissedItsKey(results.get(i))) {
+                } else if (results.get(i) instanceof NodeReply.Error || write.hasMissedItsKey(results.get(i))) {
                     write.keys().forEach(failed);
                 }
             }
@@ -184,7 +184,7 @@ final class Target implements AutoCloseable {
     }
 
     private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
-        if (reply instanceof NodeReply.Failure error) {
+        if (reply instanceof NodeReply.Error error) {
             boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
             if (!isUnknown || !PortableValue.isOfModule(command.word(3))) {
                 throw MigrationException.answered(masterOf(part), command.name(), error);
@@ -209,7 +209,7 @@ final class Target implements AutoCloseable {
                 if (progress.isStopping() || progress.isHurried() && Pace.millis() - began > RETRY_MILLIS) {
                     throw why;
                 }
-                boolean isLong = Pace.millis() - began > PATIENCE_MILLIS;
+                boolean isLong = Pace.millis() - began > TIMEOUT_MILLIS;
                 progress.waitsFor(isLong ? Optional.of(why.notice()) : Optional.empty());
                 Pace.sleep(isLong ? SLOW_RETRY_MILLIS : RETRY_MILLIS);
                 requireSameMasters();
@@ -262,9 +262,9 @@ final class Target implements AutoCloseable {
     private Optional<MigrationException> refusal(
             Transaction part, List<Write> writes, List<NodeReply> replies, boolean isAtomic) {
         for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i) instanceof NodeReply.Failure error) {
+            if (replies.get(i) instanceof NodeReply.Error error) {
                 Write write = writes.get(i);
-                NodeReply.Failure cause = new NodeReply.Failure(error.message().replace(ABORTED, ""));
+                NodeReply.Error cause = new NodeReply.Error(error.message().replace(ABORTED, ""));
                 MigrationException why = MigrationException.answered(
                         masterOf(part), write.command().name(), cause);
                 if (why.isTransient() && (!isAtomic || i > 0)) {
@@ -299,7 +299,7 @@ final class Target implements AutoCloseable {
     private List<Key> withoutModules(List<Key> keys) {
         Map<Key, NodeReply> types = links.about(layout, keys, key -> NodeCommand.of("TYPE", key));
         return keys.stream()
-                .filter(key -> types.getOrDefault(key, new NodeReply.Nothing())
+                .filter(key -> types.getOrDefault(key, new NodeReply.Nil())
                         .text()
                         .filter(OWN_TYPES::contains)
                         .isPresent())

@@ -69,7 +69,7 @@ public final class KeyWeights {
      * @param bytes of the same slots, estimated where some keys were not looked at
      * @param isTold whether the node may be asked
      */
-    public record Found(
+    public record Weights(
             List<Heavy> heavy, long seen, Map<Integer, Long> keys, Map<Integer, Long> bytes, boolean isTold) {
         /** How many keys the slots have. */
         public long all() {
@@ -93,15 +93,15 @@ public final class KeyWeights {
     /**
      * Never fails: what the node does not tell is not seen.
      *
-     * @param mostKeys of each database; with more of them some of each slot are looked at
+     * @param maxKeys of each database; with more of them some of each slot are looked at
      */
-    public CompletionStage<Found> at(NodeAddress node, SlotSet slots, long mostKeys) {
+    public CompletionStage<Weights> at(NodeAddress node, SlotSet slots, long maxKeys) {
         Search search = new Search(node);
         CompletionStage<Search> underWay = CompletableFuture.completedStage(search);
         for (int database = 0; database < databases; database++) {
             int asked = database;
             underWay = underWay.thenCompose(before -> new SlotKeys(gateway, databases).in(asked, node, slots))
-                    .thenCompose(counts -> search.through(asked, counts, mostKeys));
+                    .thenCompose(counts -> search.through(asked, counts, maxKeys));
         }
         return underWay.exceptionally(refused -> search)
                 .thenCombine(mayAsk(node, slots), (end, isTold) -> end.found(isTold));
@@ -111,7 +111,7 @@ public final class KeyWeights {
     private CompletionStage<Boolean> mayAsk(NodeAddress node, SlotSet slots) {
         int any = slots.ranges().getFirst().first();
         return gateway.send(node, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(any)))
-                .thenApply(NodeReply.Whole.class::isInstance)
+                .thenApply(NodeReply.Int.class::isInstance)
                 .exceptionally(refused -> false);
     }
 
@@ -127,10 +127,10 @@ public final class KeyWeights {
             this.node = node;
         }
 
-        CompletionStage<Search> through(int database, Map<Integer, Long> counts, long mostKeys) {
+        CompletionStage<Search> through(int database, Map<Integer, Long> counts, long maxKeys) {
             long here = counts.values().stream().mapToLong(Long::longValue).sum();
             counts.forEach((slot, count) -> keys.merge(slot, count, Long::sum));
-            double share = Math.min(1, (double) mostKeys / Math.max(1, here));
+            double share = Math.min(1, (double) maxKeys / Math.max(1, here));
             CompletionStage<Search> underWay = CompletableFuture.completedStage(this);
             List<NodeCommand> lists = new ArrayList<>();
             List<SlotPlace> places = new ArrayList<>();
@@ -184,9 +184,9 @@ public final class KeyWeights {
         private List<Heavy> weighed(List<Heavy> part, List<NodeReply> replies) {
             List<Heavy> found = new ArrayList<>();
             for (int i = 0; i < part.size(); i++) {
-                if (replies.get(i) instanceof NodeReply.Whole bytes) {
+                if (replies.get(i) instanceof NodeReply.Int bytes) {
                     Heavy one = part.get(i);
-                    boolean isBig = bytes.value() >= BigKeys.LEAST_BYTES;
+                    boolean isBig = bytes.value() >= BigKeys.MIN_BYTES;
                     seen++;
                     samples.merge(one.place().slot(), Sample.of(bytes.value(), isBig), Sample::plus);
                     if (isBig) {
@@ -218,7 +218,7 @@ public final class KeyWeights {
         }
 
         /** Keys that were not looked at count as the average of the small ones. */
-        Found found(boolean isTold) {
+        Weights found(boolean isTold) {
             Sample all = samples.values().stream().reduce(Sample.NONE, Sample::plus);
             Map<Integer, Long> bytes = new TreeMap<>();
             keys.forEach((slot, count) -> {
@@ -226,7 +226,7 @@ public final class KeyWeights {
                 double each = own.small() > 0 ? own.averageOfSmall() : all.averageOfSmall();
                 bytes.put(slot, own.bytes() + Math.round(Math.max(0, count - own.keys()) * each));
             });
-            return new Found(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isTold);
+            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isTold);
         }
     }
 

@@ -48,7 +48,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
-    public static final ServerCapabilities LEAST =
+    public static final ServerCapabilities MINIMAL =
             new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED);
 
     /**
@@ -73,13 +73,13 @@ public final class ServerCapabilities {
 
     private final Map<NodeId, ServerFeatures> said;
     private final Set<NodeId> withOpenSlots;
-    private final Set<Way> relayed;
+    private final Set<Route> relayed;
     private final PeerPorts ports;
     /** By their targets, slots that the servers have failed to move by themselves, or should not. */
     private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
 
     private ServerCapabilities(
-            Map<NodeId, ServerFeatures> said, Set<NodeId> withOpenSlots, Set<Way> relayed, PeerPorts ports) {
+            Map<NodeId, ServerFeatures> said, Set<NodeId> withOpenSlots, Set<Route> relayed, PeerPorts ports) {
         this.ports = ports;
         this.said = said;
         this.withOpenSlots = withOpenSlots;
@@ -98,9 +98,9 @@ public final class ServerCapabilities {
      */
     public static ServerCapabilities ask(
             OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {
-        Set<Way> routes = new LinkedHashSet<>();
-        Set<Way> copies = new LinkedHashSet<>();
-        Set<Way> compared = new LinkedHashSet<>();
+        Set<Route> routes = new LinkedHashSet<>();
+        Set<Route> copies = new LinkedHashSet<>();
+        Set<Route> compared = new LinkedHashSet<>();
         // these may come back with another version, and are looked at then
         Set<NodeId> restarted = steps.stream()
                 .flatMap(step ->
@@ -108,20 +108,20 @@ public final class ServerCapabilities {
                 .collect(Collectors.toSet());
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.MoveSlots moved) {
-                routes.add(new Way(moved.move().source(), moved.move().target()));
+                routes.add(new Route(moved.move().source(), moved.move().target()));
             } else if (step instanceof PlanStep.MoveKeys moved) {
-                routes.add(new Way(moved.source(), moved.owner()));
+                routes.add(new Route(moved.source(), moved.owner()));
             } else if (step instanceof PlanStep.Replicate replicate && !restarted.contains(replicate.node())) {
-                copies.add(new Way(replicate.master(), replicate.node()));
+                copies.add(new Route(replicate.master(), replicate.node()));
             } else if (step instanceof PlanStep.DeleteCopies delete) {
                 // nothing travels, but each of their databases is looked at
-                compared.add(new Way(delete.node(), delete.owner()));
+                compared.add(new Route(delete.node(), delete.owner()));
             } else if (step instanceof PlanStep.DeleteSlots delete) {
-                compared.add(new Way(delete.node(), delete.node()));
+                compared.add(new Route(delete.node(), delete.node()));
             }
         }
         NodeRoutes addresses = new NodeRoutes(now, plan.nodes(), context.secrets());
-        Map<Way, CompletableFuture<Boolean>> relays = new LinkedHashMap<>();
+        Map<Route, CompletableFuture<Boolean>> relays = new LinkedHashMap<>();
         routes.forEach(way -> relays.put(
                 way,
                 context.gateway()
@@ -138,9 +138,9 @@ public final class ServerCapabilities {
                 relays.keySet(),
                 PeerPorts.of(ports));
         TargetReplicas replicas = new TargetReplicas(
-                context.gateway(), now, routes.stream().map(Way::target).toList());
+                context.gateway(), now, routes.stream().map(Route::target).toList());
         routes.stream()
-                .map(Way::target)
+                .map(Route::target)
                 .distinct()
                 .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
         steps.forEach(step -> asked.requireWay(context, step, addresses, now));
@@ -238,7 +238,7 @@ public final class ServerCapabilities {
 
     /** All that send or take keys. */
     private static Set<NodeAddress> peers(
-            Set<Way> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
+            Set<Route> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
         Set<NodeAddress> peers = new LinkedHashSet<>();
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.ImportKeys keys) {
@@ -259,14 +259,14 @@ public final class ServerCapabilities {
 
     /** Whether nearly every slot has no more keys than are relayed. */
     private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures said) {
-        return node.filter(source -> said.keys() <= (long) source.slots().size() * SlotRelay.MOST_KEYS / 2)
+        return node.filter(source -> said.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
                 .isPresent();
     }
 
     /** Keys, or a copy of all data, go from the one to the other. */
-    private record Way(NodeId source, NodeId target) {}
+    private record Route(NodeId source, NodeId target) {}
 
-    private static Map<NodeId, ServerFeatures> ask(OperationContext context, NodeRoutes addresses, Stream<Way> routes) {
+    private static Map<NodeId, ServerFeatures> ask(OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
         Map<NodeId, CompletableFuture<List<NodeReply>>> asked = new TreeMap<>();
         routes.flatMap(way -> Stream.of(way.source(), way.target()))
                 .forEach(node -> asked.computeIfAbsent(
@@ -284,7 +284,7 @@ public final class ServerCapabilities {
         return said.getOrDefault(node, ServerFeatures.SILENT);
     }
 
-    private void requireKeys(Way way, PlanKind kind, TargetReplicas replicas) {
+    private void requireKeys(Route way, PlanKind kind, TargetReplicas replicas) {
         ServerFeatures source = of(way.source());
         ServerFeatures target = of(way.target());
         if (target.tells() && source.filled() > target.databases()) {
@@ -300,7 +300,7 @@ public final class ServerCapabilities {
     }
 
     /** A replica ends as soon as it gets a key of a database that it does not have. */
-    private void requireDatabases(Way way) {
+    private void requireDatabases(Route way) {
         ServerFeatures master = of(way.source());
         ServerFeatures replica = of(way.target());
         if (replica.tells() && master.databases() > replica.databases()) {
@@ -309,7 +309,7 @@ public final class ServerCapabilities {
         }
     }
 
-    private void requireFormat(PlanObstacle obstacle, Way way, BiPredicate<RdbVersions, RdbVersions> reads) {
+    private void requireFormat(PlanObstacle obstacle, Route way, BiPredicate<RdbVersions, RdbVersions> reads) {
         KeyFormat source = format(way.source());
         KeyFormat target = format(way.target());
         if (target.cannotRead(source, reads)) {
@@ -405,7 +405,7 @@ public final class ServerCapabilities {
 
     /** Whether slots with few keys are best handed over by way of this process. */
     public boolean canRelay(SlotMove move) {
-        return !driver(move).isAtomic() && relayed.contains(new Way(move.source(), move.target()));
+        return !driver(move).isAtomic() && relayed.contains(new Route(move.source(), move.target()));
     }
 
     /** Whether source or target wait for their replicas whenever one of these slots is marked. */
@@ -425,7 +425,7 @@ public final class ServerCapabilities {
 
     /** Whether the node may hold a big key at all. */
     public boolean hasRoomForBigKeys(NodeId node) {
-        return of(node).usedBytes() >= BigKeys.LEAST_BYTES;
+        return of(node).usedBytes() >= BigKeys.MIN_BYTES;
     }
 
     /** Whether the node may hold keys for which the usual batches and timeouts are not made. */

@@ -106,7 +106,7 @@ public record ServerFeatures(
                 libraries(replies.get(6)),
                 databases,
                 filled,
-                told instanceof NodeReply.Sequence,
+                told instanceof NodeReply.Array,
                 info.number("used_memory").orElse(0),
                 room(info),
                 info.text("maxmemory_policy")

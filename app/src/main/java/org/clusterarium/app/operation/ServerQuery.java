@@ -82,7 +82,7 @@ public final class ServerQuery {
     /** How nodes see the cluster now; those that do not answer are left out. Blocks. */
     public static List<NodeView> views(ClusterGateway gateway, Stream<NodeAddress> nodes) {
         List<CompletableFuture<NodeReply>> replies = nodes.map(node -> gateway.send(node, VIEW)
-                        .exceptionally(lost -> new NodeReply.Nothing())
+                        .exceptionally(lost -> new NodeReply.Nil())
                         .toCompletableFuture())
                 .toList();
         return views(replies.stream().map(CompletableFuture::join).toList());

@@ -68,7 +68,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
                 .exceptionally(refused -> List.of())
                 .thenCompose(replies -> {
                     for (int i = 0; i < replies.size(); i++) {
-                        if (replies.get(i) instanceof NodeReply.Whole keys && keys.value() > 0) {
+                        if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
                             known.put(part.get(i), keys.value());
                         }
                     }
@@ -87,8 +87,8 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
         }
 
         /** Lists its keys, to be sent in the database. */
-        public NodeCommand list(int mostKeys) {
-            return NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(mostKeys));
+        public NodeCommand list(int maxKeys) {
+            return NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(maxKeys));
         }
     }
 }

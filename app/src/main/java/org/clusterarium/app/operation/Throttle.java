@@ -9,7 +9,7 @@ public final class Throttle {
     /** A batch takes so much of a second at most, so that a slow pace is an even one. */
     private static final int BATCHES_PER_SECOND = 20;
     /** Seconds that keys may wait too long, on a busy machine, and still be made up for. */
-    private static final double MOST_LATE = 0.5;
+    private static final double MAX_LATE = 0.5;
 
     private OperationPace pace = OperationPace.FULL;
     /** Keys sent whose time has not passed yet, as of {@link #knownNanos}; below 0 those that should have left by now. */
@@ -44,7 +44,7 @@ public final class Throttle {
     }
 
     /** Most keys of one batch, at least 1. */
-    public int mostKeys() {
+    public int maxKeys() {
         return pace.isLimited()
                 ? (int) Math.clamp(pace.keysPerSecond() / BATCHES_PER_SECOND, 1, Integer.MAX_VALUE)
                 : Integer.MAX_VALUE;
@@ -53,7 +53,7 @@ public final class Throttle {
     private void catchUp(long nowNanos) {
         double passed = pace.keysPerSecond() * ((nowNanos - knownNanos) / NANOS_PER_SECOND);
         // time in which no keys wait is not saved up
-        double least = isAwaited ? -pace.keysPerSecond() * MOST_LATE : Math.min(0, ahead);
+        double least = isAwaited ? -pace.keysPerSecond() * MAX_LATE : Math.min(0, ahead);
         ahead = pace.isLimited() ? Math.max(least, ahead - passed) : 0;
         knownNanos = nowNanos;
     }

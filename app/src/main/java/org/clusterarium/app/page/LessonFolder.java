@@ -24,7 +24,7 @@ public record LessonFolder(Path lesson) implements LessonImages {
                 throw new NoSuchFileException(name);
             }
             try (InputStream in = Files.newInputStream(file)) {
-                return in.readNBytes(MOST_BYTES + 1);
+                return in.readNBytes(MAX_BYTES + 1);
             }
         } catch (NoSuchFileException | InvalidPathException missing) {
             throw new IOException("there is no such file in the folder of the lesson", missing);

@@ -74,7 +74,7 @@ public record IncidentScenario(
             throw new IllegalArgumentException("The state before the incident was not recorded.");
         }
         // a browser is slow, and more writes show nothing more
-        Scenario calm = TwinMaker.of(before, settings, LongStream.empty()).withWrites(Scenario.USUAL_WRITES);
+        Scenario calm = TwinMaker.of(before, settings, LongStream.empty()).withWrites(Scenario.DEFAULT_WRITES);
         VirtualRun run = VirtualRun.of(calm);
         run.form();
         long longestPause = calm.stage().timeoutMillis() * 1_000 + AFTER_TIMEOUT_MICROS;

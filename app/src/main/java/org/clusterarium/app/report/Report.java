@@ -17,7 +17,7 @@ import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.health.Examination;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.history.Chart;
 import org.clusterarium.model.history.History;
@@ -41,7 +41,7 @@ import org.clusterarium.views.report.ReportFormat;
 
 /** The report about a period of a deployment: gathered once, then written with real or with invented names. Everything here blocks. */
 public final class Report {
-    private static final long PATIENCE_SECONDS = 15;
+    private static final long TIMEOUT_SECONDS = 15;
     private static final List<Metric> FURTHER_CHARTS = List.of(Metric.MEMORY, Metric.CLIENTS, Metric.ERRORS);
     /** Numbers and single words. Any other value of an option may name a host that this program does not know. */
     private static final Pattern HARMLESS = Pattern.compile("[0-9 ]*|[A-Za-z$]*|(allkeys|volatile)-[a-z]+");
@@ -112,7 +112,7 @@ public final class Report {
         return question.thenApply(Optional::of)
                 .exceptionally(silence -> Optional.empty())
                 .toCompletableFuture()
-                .completeOnTimeout(Optional.empty(), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(Optional.empty(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -121,7 +121,7 @@ public final class Report {
                 .orElseGet(() -> new RecordedDeployment(new Recording(
                         about.name(), state.timeMicros(), state.timeMicros(), List.of(state), List.of(), List.of())));
         HealthJudge judge = new HealthJudge();
-        survey.ifPresent(known -> judge.looked(state, Examination.brief(known)));
+        survey.ifPresent(known -> judge.looked(state, SurveyResult.brief(known)));
         Allowance allowance =
                 judged.remote().map(remote -> remote.settings().allowance()).orElse(Allowance.NONE);
         return HealthJudge.stand(

@@ -149,7 +149,7 @@ public final class AuditLog implements ExchangeListener {
 
     private static String outcome(NodeCommand command, NodeReply reply) {
         String text = switch (reply) {
-            case NodeReply.Failure failure -> failure.message();
+            case NodeReply.Error failure -> failure.message();
             case NodeReply.Unreachable lost -> "unknown: " + lost.reason();
             case NodeReply.Text done
             when done.bytes().length < LONGEST_OUTCOME && !CommandPolicy.tellsValues(command) -> done.utf8();

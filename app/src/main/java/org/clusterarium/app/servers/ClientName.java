@@ -21,7 +21,7 @@ final class ClientName {
 
     /** Whether a server has sent this error to a new connection, and closes it. */
     static boolean turnsAway(NodeReply reply) {
-        return reply instanceof NodeReply.Failure error && TURNED_AWAY.contains(TroubleKind.ofError(error.message()));
+        return reply instanceof NodeReply.Error error && TURNED_AWAY.contains(TroubleKind.ofError(error.message()));
     }
 
     /**

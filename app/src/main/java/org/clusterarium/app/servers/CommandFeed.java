@@ -33,7 +33,7 @@ final class CommandFeed {
         int read = 0;
         long left = untilNanos - System.nanoTime();
         while (read >= 0 && taker.take(buffer, read) && left > 0) {
-            socket.patience(1 + TimeUnit.NANOSECONDS.toMillis(left));
+            socket.timeout(1 + TimeUnit.NANOSECONDS.toMillis(left));
             try {
                 read = socket.read(buffer, 0, buffer.length);
             } catch (SocketTimeoutException silence) {

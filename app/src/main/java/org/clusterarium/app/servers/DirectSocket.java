@@ -40,7 +40,7 @@ public final class DirectSocket implements KeyWriter {
     private final Socket socket;
     private final InputStream in;
     private final RespReader reader = new RespReader();
-    private long patienceNanos;
+    private long timeoutNanos;
     private boolean forgets;
     private long roundTripNanos;
 
@@ -78,12 +78,12 @@ public final class DirectSocket implements KeyWriter {
             socket.setTcpNoDelay(true);
             InetSocketAddress resolved =
                     way.isUnresolved() ? new InetSocketAddress(way.getHostString(), way.getPort()) : way;
-            int patience = (int) options.limits().connectTimeout().toMillis();
-            connect(socket, resolved, patience);
-            socket.setSoTimeout(patience);
+            int timeout = (int) options.limits().connectTimeout().toMillis();
+            connect(socket, resolved, timeout);
+            socket.setSoTimeout(timeout);
             DirectSocket direct =
                     new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
-            direct.patience(patience);
+            direct.timeout(timeout);
             direct.logIn(node, options.secrets());
             direct.write(ClientName.COMMANDS);
             direct.isGreeting = true;
@@ -115,9 +115,9 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    private static void connect(Socket socket, InetSocketAddress address, int patienceMillis) throws IOException {
+    private static void connect(Socket socket, InetSocketAddress address, int timeoutMillis) throws IOException {
         try {
-            socket.connect(address, patienceMillis);
+            socket.connect(address, timeoutMillis);
         } catch (SocketTimeoutException e) {
             throw new TroubleException(TroubleKind.TIMED_OUT, String.valueOf(e.getMessage()));
         }
@@ -153,8 +153,8 @@ public final class DirectSocket implements KeyWriter {
     }
 
     /** @param millis between two bytes, at least 1; twice that for a whole reply, and what a slow network needs for a long one */
-    public void patience(long millis) throws IOException {
-        patienceNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+    public void timeout(long millis) throws IOException {
+        timeoutNanos = TimeUnit.MILLISECONDS.toNanos(millis);
         socket.setSoTimeout((int) Math.min(Integer.MAX_VALUE, millis));
     }
 
@@ -210,7 +210,7 @@ public final class DirectSocket implements KeyWriter {
         for (long received = 0; reply == null; reply = reader.next(bound)) {
             received += fill();
             long usualNanos = received * TimeUnit.SECONDS.toNanos(1) / bound.bytesPerSecond();
-            if (System.nanoTime() - began - usualNanos > 2 * patienceNanos) {
+            if (System.nanoTime() - began - usualNanos > 2 * timeoutNanos) {
                 throw new SocketTimeoutException(name + " sends its answer too slowly");
             }
         }
@@ -240,10 +240,10 @@ public final class DirectSocket implements KeyWriter {
         return reader.read(in, into, from, length);
     }
 
-    /** Whether the server has ended a connection on which no reply is due. Takes a millisecond, and changes the patience. */
+    /** Whether the server has ended a connection on which no reply is due. Takes a millisecond, and changes the timeout. */
     private boolean hasEnded() {
         try {
-            patience(1);
+            timeout(1);
             fill();
             return true;
         } catch (IOException e) {

@@ -33,7 +33,7 @@ public final class FailureText {
     public static NodeReply reply(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof NodeSecret.LoginRefusedException) {
-                return new NodeReply.Failure(Failures.message(cause));
+                return new NodeReply.Error(Failures.message(cause));
             }
         }
         TroubleKind kind = kind(failure);

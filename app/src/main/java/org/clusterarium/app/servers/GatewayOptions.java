@@ -91,15 +91,15 @@ public record GatewayOptions(
         public static final GatewayLimits OPERATION = new GatewayLimits(
                 Duration.ofSeconds(4), Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofSeconds(5));
         /** Returns a copy with another timeout for replies. */
-        public GatewayLimits withCommandTimeout(Duration patience) {
-            return new GatewayLimits(connectTimeout, patience, shortestRetry, longestRetry);
+        public GatewayLimits withCommandTimeout(Duration timeout) {
+            return new GatewayLimits(connectTimeout, timeout, shortestRetry, longestRetry);
         }
 
         /** Commands that may wait for a reply of one node before further ones are answered as unreachable. */
         static final int PENDING_COMMANDS = 1024;
 
         /** So many commands in a row without an answer, and the connection is made anew: its other end may be gone without a word. */
-        static final int PATIENCE_COMMANDS = 6;
+        static final int MAX_UNANSWERED_COMMANDS = 6;
     }
 
     /** The way to a node: directly, or through something in between. */

@@ -41,7 +41,7 @@ import org.clusterarium.model.topology.NodeAddress;
 final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
-    private static final int MOST_ATTEMPTS = 100;
+    private static final int MAX_ATTEMPTS = 100;
     /** One timer serves all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
     private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
@@ -50,7 +50,7 @@ final class LettuceTransport implements Transport {
     private final RedisClient client;
     private final Map<String, NodeLink> links = new ConcurrentHashMap<>();
     private final Map<String, InetSocketAddress> ways = new ConcurrentHashMap<>();
-    private final ConnectLimiter turns = new ConnectLimiter(MOST_ATTEMPTS);
+    private final ConnectLimiter turns = new ConnectLimiter(MAX_ATTEMPTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
 
@@ -60,7 +60,7 @@ final class LettuceTransport implements Transport {
                 .timer(TIMER)
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
-                .socketAddressResolver(new Ways(ways))
+                .socketAddressResolver(new RouteResolver(ways))
                 .nettyCustomizer(WireCommand.customizer())
                 .build();
         this.client = RedisClient.create(resources);
@@ -81,7 +81,7 @@ final class LettuceTransport implements Transport {
                         .build())
                 .timeoutOptions(TimeoutOptions.builder()
                         .timeoutCommands(true)
-                        .timeoutSource(new Patience(options.limits()))
+                        .timeoutSource(new Timeout(options.limits()))
                         .build());
         if (options.tls().enabled() && options.unusableTlsFile().isEmpty()) {
             builder.sslOptions(TlsMaterial.options(options.tls()));
@@ -260,10 +260,10 @@ final class LettuceTransport implements Transport {
     }
 
     /** Lettuce asks where a node is; the way there was found just before. TLS goes on talking to the node's own name. */
-    private static final class Ways extends SocketAddressResolver {
+    private static final class RouteResolver extends SocketAddressResolver {
         private final Map<String, InetSocketAddress> ways;
 
-        Ways(Map<String, InetSocketAddress> ways) {
+        RouteResolver(Map<String, InetSocketAddress> ways) {
             this.ways = ways;
         }
 
@@ -275,10 +275,10 @@ final class LettuceTransport implements Transport {
     }
 
     /** The time for a reply, and what the command may take at the server on top of it. */
-    private static final class Patience extends TimeoutOptions.TimeoutSource {
+    private static final class Timeout extends TimeoutOptions.TimeoutSource {
         private final GatewayLimits limits;
 
-        Patience(GatewayLimits limits) {
+        Timeout(GatewayLimits limits) {
             this.limits = limits;
         }
 

@@ -37,9 +37,9 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 final class MemberTrust {
     /** The newest lists count: a new member is listed by few old ones. */
-    private static final int MOST_LISTS = 15;
+    private static final int MAX_LISTS = 15;
 
-    private final Duration patience;
+    private final Duration timeout;
     private final Set<String> trusted = new HashSet<>();
     private final Map<String, Listed> lists = new LinkedHashMap<>();
     /** Also those that do not count any more: an address that only an old list has was named by no person. */
@@ -54,9 +54,9 @@ final class MemberTrust {
 
     private boolean isOn;
 
-    /** @param patience for the lists of others */
-    MemberTrust(Duration patience) {
-        this.patience = patience;
+    /** @param timeout for the lists of others */
+    MemberTrust(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** What a node lists; looked at only when a new address asks. */
@@ -125,7 +125,7 @@ final class MemberTrust {
         }
         lists.put(address, told);
         everHeard.put(address, told);
-        if (lists.size() > MOST_LISTS) {
+        if (lists.size() > MAX_LISTS) {
             lists.remove(lists.keySet().iterator().next());
         }
         List.copyOf(waiting.keySet()).forEach(this::decide);
@@ -149,7 +149,7 @@ final class MemberTrust {
             decide(address);
         }
         return answer.copy()
-                .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(over -> verdict(address));
     }
 

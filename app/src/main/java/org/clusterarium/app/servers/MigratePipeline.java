@@ -21,8 +21,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * before is answered, and earlier only if the way there and back takes more than half as long as a group.
  */
 final class MigratePipeline implements AutoCloseable {
-    private static final int MOST_AT_ONCE = 16;
-    private static final long LEAST_NANOS = 50_000;
+    private static final int MAX_AT_ONCE = 16;
+    private static final long MIN_NANOS = 50_000;
 
     private final GatewayOptions options;
     private final DirectConnector connector;
@@ -68,8 +68,8 @@ final class MigratePipeline implements AutoCloseable {
         try {
             DirectSocket socket = connector.connection();
             long roundTripNanos = socket.roundTripNanos();
-            socket.patience(options.limits().commandTimeout().toMillis() + ownMillis);
-            int window = (int) Math.min(MOST_AT_ONCE, 1 + Math.round((double) roundTripNanos / groupNanos));
+            socket.timeout(options.limits().commandTimeout().toMillis() + ownMillis);
+            int window = (int) Math.min(MAX_AT_ONCE, 1 + Math.round((double) roundTripNanos / groupNanos));
             long began = System.nanoTime();
             int answered = 0;
             boolean isWell = true;
@@ -88,7 +88,7 @@ final class MigratePipeline implements AutoCloseable {
                 for (int i = groups.get(answered).size(); i > 0; i--) {
                     NodeReply reply = socket.reply(ReplyBound.DATA);
                     replies.add(reply);
-                    isWell &= !(reply instanceof NodeReply.Failure);
+                    isWell &= !(reply instanceof NodeReply.Error);
                 }
                 answered++;
             }
@@ -111,7 +111,7 @@ final class MigratePipeline implements AutoCloseable {
     private void measure(int groups, int window, long nanos, long roundTripNanos) {
         long each = nanos / groups;
         // either the node was always busy, or it waited while all that was permitted was under way
-        groupNanos = Math.max(LEAST_NANOS, Math.min(each, window * each - roundTripNanos));
+        groupNanos = Math.max(MIN_NANOS, Math.min(each, window * each - roundTripNanos));
     }
 
     /** What is under way is answered as lost. */

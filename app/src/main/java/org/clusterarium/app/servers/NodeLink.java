@@ -59,7 +59,7 @@ final class NodeLink {
     synchronized void answered(boolean inTime) {
         unanswered = inTime ? 0 : unanswered + 1;
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
-        if (unanswered >= GatewayLimits.PATIENCE_COMMANDS && known != null && known.isDone()) {
+        if (unanswered >= GatewayLimits.MAX_UNANSWERED_COMMANDS && known != null && known.isDone()) {
             unanswered = 0;
             current = null;
             known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);

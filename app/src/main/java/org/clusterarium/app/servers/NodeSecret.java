@@ -54,7 +54,7 @@ public final class NodeSecret {
         if (reply instanceof NodeReply.Unreachable lost) {
             throw new TroubleException(lost.kind(), lost.reason());
         }
-        if (!(reply instanceof NodeReply.Failure) && user.isEmpty()) {
+        if (!(reply instanceof NodeReply.Error) && user.isEmpty()) {
             throw new TroubleException(TroubleKind.PASSWORD_NOT_WANTED, "");
         }
     }
@@ -68,7 +68,7 @@ public final class NodeSecret {
     static void requireAccepted(NodeReply reply) throws IOException {
         if (reply instanceof NodeReply.Unreachable lost) {
             throw new TroubleException(lost.kind(), lost.reason());
-        } else if (reply instanceof NodeReply.Failure refused) {
+        } else if (reply instanceof NodeReply.Error refused) {
             throw new LoginRefusedException(refused.message());
         }
     }

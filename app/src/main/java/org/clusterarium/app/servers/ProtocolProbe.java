@@ -20,24 +20,24 @@ public final class ProtocolProbe {
 
     private ProtocolProbe() {}
 
-    /** Whether the server answers as TLS does. Blocks, at most for the patience twice. */
-    public static boolean expectsTls(InetSocketAddress address, Duration patience) {
-        int first = answer(address, HELLO, patience);
+    /** Whether the server answers as TLS does. Blocks, at most for the timeout twice. */
+    public static boolean expectsTls(InetSocketAddress address, Duration timeout) {
+        int first = answer(address, HELLO, timeout);
         return first == ALERT || first == HANDSHAKE;
     }
 
-    /** Whether the server answers as RESP does, be it with an error. Blocks, at most for the patience twice. */
-    public static boolean speaksPlain(InetSocketAddress address, Duration patience) {
-        int first = answer(address, PING, patience);
+    /** Whether the server answers as RESP does, be it with an error. Blocks, at most for the timeout twice. */
+    public static boolean speaksPlain(InetSocketAddress address, Duration timeout) {
+        int first = answer(address, PING, timeout);
         return first == '+' || first == '-';
     }
 
-    private static int answer(InetSocketAddress address, byte[] question, Duration patience) {
+    private static int answer(InetSocketAddress address, byte[] question, Duration timeout) {
         InetSocketAddress resolved =
                 address.isUnresolved() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
         try (Socket socket = new Socket()) {
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.connect(resolved, (int) patience.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.connect(resolved, (int) timeout.toMillis());
             socket.getOutputStream().write(question);
             socket.getOutputStream().flush();
             return socket.getInputStream().read();

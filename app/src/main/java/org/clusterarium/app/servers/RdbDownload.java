@@ -42,7 +42,7 @@ public final class RdbDownload {
      * @param largeBytes of memory from which on the server need not write a file
      */
     long to(OutputStream sink, long largeBytes) throws IOException {
-        socket.patience(SILENCE_MILLIS);
+        socket.timeout(SILENCE_MILLIS);
         // servers before 7.0 refuse, and send what comes after the file as well, which is not read
         socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
         if (InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")))

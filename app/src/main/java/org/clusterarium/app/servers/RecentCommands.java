@@ -88,16 +88,16 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
 
     private static Outcome outcome(Exchange exchange, NodeReply reply, long durationMicros) {
         return switch (reply) {
-            case NodeReply.Failure failure -> new Outcome(false, shortened(failure.message()), durationMicros);
+            case NodeReply.Error failure -> new Outcome(false, shortened(failure.message()), durationMicros);
             case NodeReply.Unreachable lost -> new Outcome(false, shortened(lost.reason()), durationMicros);
             case NodeReply.Text text
             when text.bytes().length <= LONGEST_REPLY / 4
                     && !text.utf8().contains("\n")
                     && !CommandPolicy.tellsValues(exchange.command()) -> new Outcome(true, text.utf8(), durationMicros);
             case NodeReply.Text text -> new Outcome(true, text.bytes().length + " bytes", durationMicros);
-            case NodeReply.Whole whole -> new Outcome(true, Long.toString(whole.value()), durationMicros);
-            case NodeReply.Nothing nothing -> new Outcome(true, "(nil)", durationMicros);
-            case NodeReply.Sequence sequence ->
+            case NodeReply.Int whole -> new Outcome(true, Long.toString(whole.value()), durationMicros);
+            case NodeReply.Nil nothing -> new Outcome(true, "(nil)", durationMicros);
+            case NodeReply.Array sequence ->
                 new Outcome(true, sequence.items().size() + " items", durationMicros);
         };
     }

@@ -47,8 +47,8 @@ public final class RelayCommands {
     /** Servers before 7.0 do not tell, and are taken for such as cannot. */
     public static boolean shownBy(List<NodeReply> replies) {
         return replies.size() == QUESTIONS.size()
-                && replies.get(0) instanceof NodeReply.Sequence commands
-                && commands.items().stream().allMatch(NodeReply.Sequence.class::isInstance)
+                && replies.get(0) instanceof NodeReply.Array commands
+                && commands.items().stream().allMatch(NodeReply.Array.class::isInstance)
                 && replies.get(1).equals(NodeReply.Text.OK);
     }
 
@@ -67,10 +67,10 @@ public final class RelayCommands {
      * @param commands reply to the first of the {@link #QUESTIONS}; the right to it may be what is missing
      */
     public static boolean isPossible(NodeReply commands) {
-        return commands instanceof NodeReply.Failure denied
+        return commands instanceof NodeReply.Error denied
                 ? denied.code().equals("NOPERM")
-                : commands instanceof NodeReply.Sequence known
-                        && known.items().stream().allMatch(NodeReply.Sequence.class::isInstance);
+                : commands instanceof NodeReply.Array known
+                        && known.items().stream().allMatch(NodeReply.Array.class::isInstance);
     }
 
     /** Begins to watch the keys and reads them; two replies, of which {@link #copy} takes the second. */
@@ -93,7 +93,7 @@ public final class RelayCommands {
         for (byte[] key : items.isEmpty() ? List.<byte[]>of() : load.keys()) {
             NodeReply value = items.get(next++);
             NodeReply life = next < items.size() ? items.get(next) : value;
-            next += life instanceof NodeReply.Whole ? 1 : 0;
+            next += life instanceof NodeReply.Int ? 1 : 0;
             byte[] dump = value instanceof NodeReply.Text text ? dumped.apply(text.bytes()) : dump(value);
             if (dump.length > 0) {
                 toTarget.begin(4);
@@ -101,7 +101,7 @@ public final class RelayCommands {
                 toTarget.word(key);
                 // as MIGRATE does: what has less than a millisecond left shall not live for ever
                 toTarget.word(
-                        life instanceof NodeReply.Whole left
+                        life instanceof NodeReply.Int left
                                 ? bytes(Long.toString(Math.max(1, left.value())))
                                 : FOREVER);
                 toTarget.word(dump);
@@ -113,7 +113,7 @@ public final class RelayCommands {
 
     /** Empty for a key that was gone. */
     private static byte[] dump(NodeReply value) {
-        return value instanceof NodeReply.Sequence one && one.items().get(0) instanceof NodeReply.Text dump
+        return value instanceof NodeReply.Array one && one.items().get(0) instanceof NodeReply.Text dump
                 ? dump.bytes()
                 : GONE;
     }
@@ -143,7 +143,7 @@ public final class RelayCommands {
         List<NodeReply> left =
                 exec.items().size() == 1 ? exec.items().getFirst().items() : List.of();
         return IntStream.range(0, slots)
-                .mapToLong(i -> i < left.size() && left.get(i) instanceof NodeReply.Whole keys ? keys.value() : -1)
+                .mapToLong(i -> i < left.size() && left.get(i) instanceof NodeReply.Int keys ? keys.value() : -1)
                 .mapToObj(keys -> keys < 0 ? SlotRelay.DECLINED : keys == 0 ? SlotRelay.DONE : SlotRelay.KEYS_LEFT)
                 .toList();
     }

@@ -236,7 +236,7 @@ final class RelayWorker implements AutoCloseable {
 
     private DirectSocket ready(DirectConnector connector) throws IOException {
         DirectSocket socket = connector.connection();
-        socket.patience(options.limits().commandTimeout().toMillis());
+        socket.timeout(options.limits().commandTimeout().toMillis());
         socket.forgetAtTheEnd();
         return socket;
     }
@@ -267,7 +267,7 @@ final class RelayWorker implements AutoCloseable {
 
     private void drop(List<byte[]> copies) throws IOException {
         List<NodeReply> replies = ask(ready(target), SlotRelay.drop(copies));
-        if (replies.stream().anyMatch(NodeReply.Failure.class::isInstance)) {
+        if (replies.stream().anyMatch(NodeReply.Error.class::isInstance)) {
             throw new IOException("Copies could not be taken away");
         }
     }

@@ -42,11 +42,11 @@ import org.clusterarium.model.topology.NodeAddress;
 public final class ServerGateway implements ClusterGateway, WorkGateway {
     private static final NodeCommand SYNC = NodeCommand.of("SYNC");
 
-    private static final NodeReply NOT_SENT = new NodeReply.Failure("NOTSENT something before it failed");
+    private static final NodeReply NOT_SENT = new NodeReply.Error("NOTSENT something before it failed");
     /** A server takes seconds for a very large value. The same writer would fail at it again and again. */
-    private static final long WRITE_PATIENCE_MILLIS = 30_000;
+    private static final long WRITE_TIMEOUT_MILLIS = 30_000;
     /** In the window, a person ends what takes too long. */
-    private static final Duration MOST_PATIENCE = Duration.ofMinutes(10);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
     private final MemberTrust trust;
     private final Logins logins;
@@ -57,7 +57,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final SecretLabels labels = new SecretLabels();
     private final CommandCount count = new CommandCount();
     private final ClusterGateway single;
-    private final Duration typedPatience;
+    private final Duration typedTimeout;
     private volatile ConnectionMode mode;
     private volatile AddressMap routes;
     private volatile boolean closed;
@@ -77,13 +77,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.mode = options.mode();
         this.routes = options.routes();
         this.direct = new SocketTransport(options);
-        this.typedPatience = isBrief ? options.limits().commandTimeout() : MOST_PATIENCE;
+        this.typedTimeout = isBrief ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isBrief ? direct : new LettuceTransport(options);
         this.single = new View(CommandPolicy::permits, false, polling);
     }
 
     /** Makes a gateway without Lettuce, for a command that is over in a second. */
-    public static ServerGateway brief(GatewayOptions options) {
+    public static ServerGateway forCommandLine(GatewayOptions options) {
         return new ServerGateway(options, true);
     }
 
@@ -100,8 +100,8 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     /** How long a command line waits for a reply from now on: not long while it looks around, because a server that hangs is to be named soon. */
-    public void patience(Duration patience) {
-        direct.patience(patience);
+    public void timeout(Duration timeout) {
+        direct.timeout(timeout);
     }
 
     @Override
@@ -169,7 +169,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
     /** {@inheritDoc} Its commands are marked. */
     @Override
-    public ClusterGateway watcher() {
+    public ClusterGateway forPolling() {
         return new View(CommandPolicy::permitsLook, true, polling);
     }
 
@@ -180,7 +180,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
     /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
     @Override
-    public ClusterGateway carryingOut() {
+    public ClusterGateway forSteps() {
         return new View(CommandPolicy::permitsStep, false, direct);
     }
 
@@ -198,7 +198,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
      * @return closing it ends the command, and nothing else
      */
     public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
-        return new TypedView(traits, new SingleUseTransport(options, typedPatience));
+        return new TypedView(traits, new SingleUseTransport(options, typedTimeout));
     }
 
     /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
@@ -239,7 +239,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         NodeAddress there = routes.reachable(node);
         return recorded(there, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
             DirectSocket socket = DirectSocket.open(options, there);
-            socket.patience(Math.max(options.limits().commandTimeout().toMillis(), WRITE_PATIENCE_MILLIS));
+            socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
             return socket;
         });
     }

@@ -16,14 +16,14 @@ import org.clusterarium.model.topology.NodeAddress;
 /** A new connection each time, for commands that may take long. Closing ends what still waits, and nothing leaves any more. */
 final class SingleUseTransport implements Transport {
     private final GatewayOptions options;
-    private final Duration patience;
+    private final Duration timeout;
     private final Set<DirectSocket> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** @param patience for each reply */
-    SingleUseTransport(GatewayOptions options, Duration patience) {
+    /** @param timeout for each reply */
+    SingleUseTransport(GatewayOptions options, Duration timeout) {
         this.options = options;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class SingleUseTransport implements Transport {
             if (closed) {
                 throw new IOException("closed");
             }
-            socket.patience(patience.toMillis());
+            socket.timeout(timeout.toMillis());
             socket.write(commands);
             for (NodeCommand command : commands) {
                 replies.add(socket.reply(CommandPolicy.bound(command)));

@@ -35,16 +35,16 @@ final class SocketTransport implements Transport {
     private final Map<String, DirectLink> links = new ConcurrentHashMap<>();
     private final Map<String, MigratePipeline> pipelines = new ConcurrentHashMap<>();
     private final Map<String, KeyRelay> relays = new ConcurrentHashMap<>();
-    private volatile long patienceMillis;
+    private volatile long timeoutMillis;
 
     SocketTransport(GatewayOptions options) {
         this.options = options;
-        this.patienceMillis = options.limits().commandTimeout().toMillis();
+        this.timeoutMillis = options.limits().commandTimeout().toMillis();
     }
 
     /** Sets the timeout for replies from now on, except those to commands that move keys. */
-    void patience(Duration patience) {
-        patienceMillis = patience.toMillis();
+    void timeout(Duration timeout) {
+        timeoutMillis = timeout.toMillis();
     }
 
     @Override
@@ -52,7 +52,7 @@ final class SocketTransport implements Transport {
         MigratePipeline keys = pipelines.get(node.hostAndPort());
         // the server does one thing at a time, so a question waits for the keys that travel
         long waitMillis = keys == null ? 0 : keys.ownMillis();
-        return links.computeIfAbsent(node.hostAndPort(), address -> new DirectLink(options, node, () -> patienceMillis))
+        return links.computeIfAbsent(node.hostAndPort(), address -> new DirectLink(options, node, () -> timeoutMillis))
                 .send(commands, waitMillis);
     }
 
@@ -63,7 +63,7 @@ final class SocketTransport implements Transport {
                 .thenApply(replies -> {
                     boolean isHeldBack = replies.getFirst() instanceof NodeReply.Unreachable lost
                             && lost.kind() == TroubleKind.NO_ANSWER;
-                    return isHeldBack ? List.of(new NodeReply.Nothing()) : replies;
+                    return isHeldBack ? List.of(new NodeReply.Nil()) : replies;
                 });
     }
 
@@ -118,7 +118,7 @@ final class SocketTransport implements Transport {
         /** A connection that has rested for so long is examined before a command is lost on it. */
         private static final long IDLE_MILLIS = 1_000;
 
-        private final LongSupplier patienceMillis;
+        private final LongSupplier timeoutMillis;
         private final DirectConnector connector;
         private final BlockingQueue<Request> waiting = new LinkedBlockingQueue<>();
         private final Thread thread;
@@ -130,10 +130,10 @@ final class SocketTransport implements Transport {
          * Begins to wait for commands.
          *
          * @param node where it is reached
-         * @param patienceMillis for a reply
+         * @param timeoutMillis for a reply
          */
-        DirectLink(GatewayOptions options, NodeAddress node, LongSupplier patienceMillis) {
-            this.patienceMillis = patienceMillis;
+        DirectLink(GatewayOptions options, NodeAddress node, LongSupplier timeoutMillis) {
+            this.timeoutMillis = timeoutMillis;
             this.connector = new DirectConnector(options, node);
             this.thread = Thread.ofPlatform()
                     .name("link-" + node.hostAndPort())
@@ -184,8 +184,8 @@ final class SocketTransport implements Transport {
                     Request request = together.get(answered);
                     List<NodeReply> replies = new ArrayList<>(request.commands().size());
                     for (NodeCommand command : request.commands()) {
-                        socket.patience(
-                                patienceMillis.getAsLong() + DirectSocket.ownMillis(command) + request.waitMillis());
+                        socket.timeout(
+                                timeoutMillis.getAsLong() + DirectSocket.ownMillis(command) + request.waitMillis());
                         NodeReply reply = socket.reply(CommandPolicy.bound(command));
                         farewell = Optional.of(reply).filter(ClientName::turnsAway);
                         replies.add(reply);

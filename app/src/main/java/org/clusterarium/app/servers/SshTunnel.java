@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * in the known_hosts file; nothing is added to it. A lost connection is made again when the next node is wanted.
  */
 public final class SshTunnel implements Tunnel {
-    private static final Duration PATIENCE = Duration.ofSeconds(6);
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
     private static final String LOOPBACK = "127.0.0.1";
     /** The position of the key among the words {@code @revoked}, hosts, type of the key, key. */
@@ -182,7 +182,7 @@ public final class SshTunnel implements Tunnel {
         try (ChannelExec channel = open.createExecChannel("cat '" + file.replace("'", "'\\''") + "'")) {
             channel.setOut(sink);
             channel.setErr(said);
-            channel.open().verify(PATIENCE);
+            channel.open().verify(TIMEOUT);
             channel.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), 0);
             @Nullable Integer status = channel.getExitStatus();
             if (status == null || status != 0) {
@@ -199,7 +199,7 @@ public final class SshTunnel implements Tunnel {
         }
         try {
             ClientSession fresh = client.connect(settings.user(), settings.host(), settings.port())
-                    .verify(PATIENCE)
+                    .verify(TIMEOUT)
                     .getSession();
             return authenticated(fresh);
         } catch (TroubleException told) {
@@ -214,7 +214,7 @@ public final class SshTunnel implements Tunnel {
             if (settings.keyFile().isEmpty()) {
                 password.get().map(String::new).ifPresent(fresh::addPasswordIdentity);
             }
-            fresh.auth().verify(PATIENCE);
+            fresh.auth().verify(TIMEOUT);
             return fresh;
         } catch (IOException e) {
             fresh.close(true);

@@ -47,7 +47,7 @@ public final class Subscription implements AutoCloseable {
             if (!opened(opened)) {
                 return;
             }
-            opened.patience(SILENCE_MILLIS);
+            opened.timeout(SILENCE_MILLIS);
             opened.write(List.of(command));
             boolean isAsked = false;
             while (!isOver()) {
@@ -84,7 +84,7 @@ public final class Subscription implements AutoCloseable {
                 String channel = items.get(items.size() - 2).name().orElse("");
                 heard.accept(channel, items.getLast().name().orElse(""));
             }
-        } else if (reply instanceof NodeReply.Failure) {
+        } else if (reply instanceof NodeReply.Error) {
             close();
         }
     }

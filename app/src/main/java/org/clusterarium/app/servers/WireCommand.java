@@ -74,7 +74,7 @@ final class WireCommand extends Command<byte[], byte[], NodeReply> {
         private final NodeCommand command;
 
         Output(NodeCommand command) {
-            super(ByteArrayCodec.INSTANCE, new NodeReply.Nothing());
+            super(ByteArrayCodec.INSTANCE, new NodeReply.Nil());
             this.command = command;
         }
 

@@ -14,10 +14,10 @@ public interface WorkGateway extends DataSource {
     ConnectionMode mode();
 
     /** The gateway for polls and surveys. It takes addresses as reachable ones. */
-    ClusterGateway watcher();
+    ClusterGateway forPolling();
 
     /** The gateway for the steps of a journalled plan, which may do more than single commands. */
-    ClusterGateway carryingOut();
+    ClusterGateway forSteps();
 
     /**
      * From now on logs in at a server outside the deployment with a login of its own.
@@ -54,7 +54,7 @@ public interface WorkGateway extends DataSource {
      * @return what the server answers to MONITOR
      */
     default NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
-        return new NodeReply.Failure("ERR there are no commands of clients here");
+        return new NodeReply.Error("ERR there are no commands of clients here");
     }
 
     /** From now on logs in at the server as at all others. */

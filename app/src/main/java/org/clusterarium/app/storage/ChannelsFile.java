@@ -24,7 +24,7 @@ public final class ChannelsFile {
      */
     public Notifications.Channels load() throws IOException {
         if (!Files.exists(file)) {
-            return Notifications.Channels.USUAL;
+            return Notifications.Channels.DEFAULT;
         }
         try {
             JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));

@@ -38,8 +38,8 @@ record ConnectionJson(
         boolean connects,
         String history,
         @JsonInclude(NON_DEFAULT) long workUntil) {
-    private static final int MOST_CONNECTIONS = 500;
-    private static final int MOST_ADDRESSES = 1_000;
+    private static final int MAX_CONNECTIONS = 500;
+    private static final int MAX_ADDRESSES = 1_000;
 
     record Tls(
             boolean enabled,
@@ -86,7 +86,7 @@ record ConnectionJson(
             String name = one.path("name").asText("");
             List<NodeAddress> seeds = addresses(one.path("seeds"));
             boolean known = connections.stream().anyMatch(other -> other.name().equals(name));
-            if (!name.isBlank() && !seeds.isEmpty() && !known && connections.size() < MOST_CONNECTIONS) {
+            if (!name.isBlank() && !seeds.isEmpty() && !known && connections.size() < MAX_CONNECTIONS) {
                 connections.add(new ConnectionSettings(
                         name,
                         value(ConnectionLabel.values(), one.path("label"), ConnectionLabel.NONE),
@@ -137,7 +137,7 @@ record ConnectionJson(
         for (JsonNode line : json) {
             List<NodeAddress> announced = parsed(line.path("announced").asText(""));
             List<NodeAddress> reachable = parsed(line.path("reachable").asText(""));
-            if (announced.size() == 1 && reachable.size() == 1 && entries.size() < MOST_ADDRESSES) {
+            if (announced.size() == 1 && reachable.size() == 1 && entries.size() < MAX_ADDRESSES) {
                 String id = line.path("node").asText("");
                 Optional<NodeId> node = NodeId.isValid(id) ? Optional.of(new NodeId(id)) : Optional.empty();
                 entries.add(new AddressMap.Entry(node, announced.get(0), reachable.get(0)));
@@ -149,7 +149,7 @@ record ConnectionJson(
     private static List<NodeAddress> addresses(JsonNode json) {
         List<NodeAddress> addresses = new ArrayList<>();
         for (JsonNode one : json) {
-            if (addresses.size() < MOST_ADDRESSES) {
+            if (addresses.size() < MAX_ADDRESSES) {
                 addresses.addAll(parsed(one.asText("")));
             }
         }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventLog {
     /** So many lines are kept when the next connection begins. */
-    private static final int MOST_LINES = 5_000;
+    private static final int MAX_LINES = 5_000;
     /** What servers tell can come that much later. */
     private static final long LATE_MICROS = 5_000_000;
 
@@ -74,11 +74,11 @@ public final class EventLog {
                 return PastEvents.NONE;
             }
             List<String> lines = Files.readAllLines(file);
-            if (lines.size() > 2 * MOST_LINES) {
+            if (lines.size() > 2 * MAX_LINES) {
                 PastEvents all = PastEventsText.read(lines);
                 List<TraceEvent> newest = all.events()
                         .subList(
-                                Math.max(0, all.events().size() - MOST_LINES),
+                                Math.max(0, all.events().size() - MAX_LINES),
                                 all.events().size());
                 AtomicFile.write(
                         file, PastEventsText.write(newest, all.addresses()).getBytes(StandardCharsets.UTF_8));

@@ -23,8 +23,8 @@ public final class ProcessLock implements AutoCloseable {
     /** Far behind the text, which others may then read on every system. */
     private static final long PLACE = 1L << 40;
 
-    private static final int MOST_BYTES = 200;
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MAX_BYTES = 200;
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final String HERE = "this program";
     private static final String HOLDER =
@@ -78,7 +78,7 @@ public final class ProcessLock implements AutoCloseable {
 
     /** As {@link #take}, and waits while others have it; such a lock is never kept for long. */
     public static ProcessLock await(Path file) throws IOException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {
             try {
                 return take(file);
@@ -105,7 +105,7 @@ public final class ProcessLock implements AutoCloseable {
     }
 
     private static String read(FileChannel channel) throws IOException {
-        ByteBuffer text = ByteBuffer.allocate(MOST_BYTES);
+        ByteBuffer text = ByteBuffer.allocate(MAX_BYTES);
         channel.read(text, 0);
         String holder = StandardCharsets.UTF_8.decode(text.flip()).toString();
         return holder.isEmpty() ? "another process" : holder;

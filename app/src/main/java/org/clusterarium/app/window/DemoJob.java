@@ -112,20 +112,20 @@ final class DemoJob {
 
         private final FailoverScript script;
         private final FrameWriter frames;
-        private final Duration patience;
+        private final Duration timeout;
         private volatile Optional<Throwable> failure = Optional.empty();
 
         /** @param nodeTimeout of the lab; everything is waited for a few times as long */
         FailoverDemo(Deployment lab, FrameWriter frames, Duration nodeTimeout) {
             this.script = new FailoverScript(lab, reason -> failure = Optional.of(reason));
             this.frames = frames;
-            this.patience = nodeTimeout.multipliedBy(3).plus(SLACK);
+            this.timeout = nodeTimeout.multipliedBy(3).plus(SLACK);
         }
 
         /** @throws WindowException if the cluster does not heal in time */
         void play() throws InterruptedException, IOException {
             for (Moment moment : Moment.values()) {
-                Patience.until(moment.text(), patience, () -> failure.isPresent() || script.reaches(moment));
+                Timeout.until(moment.text(), timeout, () -> failure.isPresent() || script.reaches(moment));
                 if (failure.isPresent()) {
                     throw new WindowException(String.valueOf(failure.get().getMessage()));
                 }
@@ -159,10 +159,10 @@ final class DemoJob {
     }
 
     /** Waits for something to become true, within a time. */
-    static final class Patience {
+    static final class Timeout {
         private static final long STEP_MILLIS = 10;
 
-        private Patience() {}
+        private Timeout() {}
 
         /**
          * Returns as soon as the condition holds.

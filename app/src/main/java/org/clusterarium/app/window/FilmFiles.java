@@ -25,10 +25,10 @@ import org.clusterarium.views.shell.WindowViewModel;
 final class FilmFiles extends WindowFiles {
     private static final long SECOND = 1_000_000;
     /** Without a fault so much is shown, and of a long story no more. */
-    private static final long USUAL_MICROS = 10 * SECOND;
+    private static final long TYPICAL_MICROS = 10 * SECOND;
 
     private static final long LONGEST_MICROS = 60 * SECOND;
-    private static final int MOST_FRAMES = 120;
+    private static final int MAX_FRAMES = 120;
     private static final long SHORTEST_STEP = 200_000;
     private static final int FRAME_CENTIS = 12;
     /** The last frame stands long enough to be read. */
@@ -51,14 +51,14 @@ final class FilmFiles extends WindowFiles {
         /** From a second before the last blow until it was over, or until now. */
         static Span of(Timeline timeline, long nowMicros) {
             Optional<FailoverStory> story = FailoverStory.latest(timeline, nowMicros);
-            long start = story.map(known -> known.startMicros() - SECOND).orElse(nowMicros - USUAL_MICROS);
+            long start = story.map(known -> known.startMicros() - SECOND).orElse(nowMicros - TYPICAL_MICROS);
             return new Span(
                     Math.max(timeline.startMicros(), start),
                     Math.min(nowMicros, Math.max(timeline.startMicros(), start) + LONGEST_MICROS));
         }
 
         int frames() {
-            return (int) Math.clamp((endMicros - startMicros) / SHORTEST_STEP, 1, MOST_FRAMES);
+            return (int) Math.clamp((endMicros - startMicros) / SHORTEST_STEP, 1, MAX_FRAMES);
         }
 
         long moment(int frame) {

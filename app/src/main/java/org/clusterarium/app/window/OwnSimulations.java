@@ -57,10 +57,10 @@ import org.jspecify.annotations.Nullable;
 /** The simulations of the window: copies of clusters, other futures, and forecasts. */
 final class OwnSimulations implements Simulations, Challenge.Judge {
     /** With a viewer, more writes than one in a millisecond show nothing more, and cost time. */
-    private static final int MOST_WATCHED_WRITES = 1_000;
+    private static final int MAX_WATCHED_WRITES = 1_000;
 
     /** A cluster with more masters can take longer than a second to form. */
-    private static final int MOST_AT_ONCE = 5;
+    private static final int MAX_AT_ONCE = 5;
 
     private static final long SURVEY_SECONDS = 10;
     private static final long BETWEEN_NEWS_NANOS = 100_000_000;
@@ -81,7 +81,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
      * @throws RuntimeException with the reason if it cannot be simulated
      */
     Deployment start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
-        boolean takesLong = origin.isPresent() || scenario.stage().masters() > MOST_AT_ONCE;
+        boolean takesLong = origin.isPresent() || scenario.stage().masters() > MAX_AT_ONCE;
         return start(
                 name, scenario, origin, 1, takesLong ? running.prepare(name.apply(running.texts())) : running::show);
     }
@@ -98,7 +98,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
             Optional<Origin> origin,
             double speed,
             RunningLabs.Arrival ready) {
-        Scenario watched = scenario.withWrites(Math.min(MOST_WATCHED_WRITES, scenario.writesPerSecond()));
+        Scenario watched = scenario.withWrites(Math.min(MAX_WATCHED_WRITES, scenario.writesPerSecond()));
         VirtualLab.Options options = new VirtualLab.Options(name.apply(running.texts()), watched, origin);
         SimulatedSession session = origin.map(turn -> sessions.get(turn.from()))
                 .map(from -> from.turnOff(options, OperationService::onLab, speed, ready::reached))

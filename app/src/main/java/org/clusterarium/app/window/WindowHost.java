@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /** The stage with the window in it, for threads that are not the window's. */
 final class WindowHost {
     /** A busy machine may need long for the first window. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private static final String TITLE = "Clusterarium";
 
@@ -247,11 +247,11 @@ final class WindowHost {
 
     private static <T> T await(CompletableFuture<T> result) {
         try {
-            return result.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new WindowException("The window failed: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new WindowException("The window did not answer for " + PATIENCE_SECONDS + " seconds", e);
+            throw new WindowException("The window did not answer for " + TIMEOUT_SECONDS + " seconds", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new WindowException("Interrupted while waiting for the window", e);
@@ -260,7 +260,7 @@ final class WindowHost {
 
     /** Asks before names of real hosts leave the program. Replacing them is the default. */
     static final class NamesDialog implements WebPageFiles.NamesQuestion {
-        private static final int MOST_NAMES = 6;
+        private static final int MAX_NAMES = 6;
 
         private final Window owner;
         private final Supplier<Messages> texts;
@@ -275,8 +275,8 @@ final class WindowHost {
             Messages words = texts.get();
             ButtonType replace = new ButtonType(words.get("page.names.replace"), ButtonBar.ButtonData.OK_DONE);
             ButtonType keep = new ButtonType(words.get("page.names.keep"), ButtonBar.ButtonData.OTHER);
-            String listed = String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
-                    + (names.size() > MOST_NAMES ? " …" : "");
+            String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+                    + (names.size() > MAX_NAMES ? " …" : "");
             Alert alert = new Alert(
                     Alert.AlertType.CONFIRMATION,
                     words.get("page.names.text", listed),

@@ -21,7 +21,7 @@ import org.clusterarium.app.console.Environment;
 import org.clusterarium.app.console.FileKind;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.ProductVersion;
-import org.clusterarium.app.console.Rehearsal;
+import org.clusterarium.app.console.TrainingCommands;
 import org.clusterarium.app.fleet.FleetWatch;
 import org.clusterarium.app.servers.lab.LabSession;
 import org.clusterarium.app.storage.AtomicFile;
@@ -194,7 +194,7 @@ final class WindowJob {
 
     private LabSession measured(LabSession lab, WindowHost host) {
         report.ifPresent(start -> start.formed(() -> {
-            Rehearsal.run(environment, lab.addresses().getFirst());
+            TrainingCommands.run(environment, lab.addresses().getFirst());
             host.close();
         }));
         return lab;

@@ -33,7 +33,7 @@ import org.clusterarium.model.text.Failures;
 /** The migrations of the window. They have connections of their own, but change nothing unless the window has both sides in mode OPERATE. */
 final class WindowMigrations implements Migrations, AutoCloseable {
     /** A switch is brought to its end first, and the user's command may take 30 s. */
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final Environment access;
     private final RemoteConnections connections;
@@ -57,7 +57,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
 
     @Override
     public Sides open(End source, End target) {
-        OpenSides sides = new OpenSides(new Way(source), new Way(target));
+        OpenSides sides = new OpenSides(new SideConnection(source), new SideConnection(target));
         open.add(sides);
         return sides;
     }
@@ -78,17 +78,17 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         all.stream()
                 .filter(sides -> sides.wasStarted)
                 .forEach(sides -> sides.closed
-                        .completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                        .completeOnTimeout(null, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                         .join());
     }
 
     /** The connection to one side. */
-    private final class Way {
+    private final class SideConnection {
         private final ConnectionSettings settings;
         private final CompletableFuture<Secrets> secrets;
         private final CompletableFuture<MigrationSide> held;
 
-        Way(End end) {
+        SideConnection(End end) {
             settings = end.connection();
             secrets = connections.secretsInUse(settings).toCompletableFuture();
             held = secrets.thenApplyAsync(
@@ -138,12 +138,12 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         private final ExecutorService work =
                 Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
         private final CompletableFuture<Void> closed = new CompletableFuture<>();
-        private final Way source;
-        private final Way target;
+        private final SideConnection source;
+        private final SideConnection target;
         private volatile Optional<Migration> running = Optional.empty();
         private volatile boolean wasStarted;
 
-        OpenSides(Way source, Way target) {
+        OpenSides(SideConnection source, SideConnection target) {
             this.source = source;
             this.target = target;
         }
@@ -154,7 +154,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         }
 
         private void requireOperating() {
-            for (Way way : List.of(source, target)) {
+            for (SideConnection way : List.of(source, target)) {
                 if (!connections.isOperating(way.settings)) {
                     throw new MigrationException(Notice.Kind.OBSERVE, way.settings.name());
                 }

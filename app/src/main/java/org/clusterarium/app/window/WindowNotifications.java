@@ -31,7 +31,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
     private final Notifier notifier = new Notifier(this::words, Notifier.RETRIES, this::warn);
     private final ExecutorService writing =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
-    private volatile Channels channels = Channels.USUAL;
+    private volatile Channels channels = Channels.DEFAULT;
     private volatile Locale language = Locale.ENGLISH;
 
     /** @param isConnection whether the deployment of a name is a connection */

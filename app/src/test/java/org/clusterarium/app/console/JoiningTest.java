@@ -180,7 +180,7 @@ class JoiningTest {
                 node,
                 "CLUSTER",
                 "ADDSLOTS",
-                Long.toString(((NodeReply.Whole) send(node, "CLUSTER", "KEYSLOT", key)).value()));
+                Long.toString(((NodeReply.Int) send(node, "CLUSTER", "KEYSLOT", key)).value()));
         Eventually.isTrue("it takes writes", () -> send(node, "SET", key, key).isOk());
         return node;
     }

@@ -20,10 +20,10 @@ class SafeStopTest {
     private static final int INTERRUPTED = 130;
     private static final int TERMINATED = 143;
 
-    /** Work that never comes to a safe point; the argument is the patience in milliseconds. */
+    /** Work that never comes to a safe point; the argument is the timeout in milliseconds. */
     public static void main(String[] arguments) throws InterruptedException {
-        Duration patience = Duration.ofMillis(Long.parseLong(arguments[0]));
-        try (SafeStop ignored = new SafeStop(() -> System.out.println("asked"), "run it again", patience)) {
+        Duration timeout = Duration.ofMillis(Long.parseLong(arguments[0]));
+        try (SafeStop ignored = new SafeStop(() -> System.out.println("asked"), "run it again", timeout)) {
             System.out.println("working");
             Thread.sleep(Long.MAX_VALUE);
         }
@@ -49,7 +49,7 @@ class SafeStopTest {
         assertThat(work.exitValue()).isEqualTo(INTERRUPTED);
     }
 
-    private static Process work(long patienceMillis) throws IOException {
+    private static Process work(long timeoutMillis) throws IOException {
         // shells let what they start in the background ignore Ctrl-C, and its children inherit that
         Process work = new ProcessBuilder(
                         "env",
@@ -58,7 +58,7 @@ class SafeStopTest {
                         "-cp",
                         "target/classes" + java.io.File.pathSeparator + "target/test-classes",
                         SafeStopTest.class.getName(),
-                        Long.toString(patienceMillis))
+                        Long.toString(timeoutMillis))
                 .start();
         BufferedReader said = work.inputReader();
         assertThat(said.readLine()).isEqualTo("working");

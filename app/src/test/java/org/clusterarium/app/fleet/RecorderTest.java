@@ -29,7 +29,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -71,8 +71,8 @@ class RecorderTest {
         recorder.follow(session);
         DeploymentSnapshot now = new DeploymentSnapshot(
                 start + MINUTE, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
-        Standing standing = new Standing(
-                Health.of(List.of(), Health.Circumstances.USUAL), Allowance.NONE, false, OptionalLong.empty());
+        HealthVerdict standing = new HealthVerdict(
+                Health.of(List.of(), Health.Circumstances.DEFAULT), Allowance.NONE, false, OptionalLong.empty());
         recorder.note(new DeploymentStatus(
                 NAME, standing, start, now, Figures.of(now, Optional.empty()), List.of(), List.of(seen), List.of()));
         return recorder;

@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.topology.AddressId;
@@ -89,7 +89,7 @@ class SeveralMastersTest {
         lab.runFor(SECOND);
         DeploymentSnapshot now = lab.latest();
         Diagnosis made = judge.diagnose(now, lab, true, Map.of());
-        Standing standing = HealthJudge.stand(made, now, Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.stand(made, now, Optional.empty(), Allowance.NONE);
         tracker.note(now, standing.health());
         DeploymentStatus status = log.note("shop", now, made.observation(), standing, tracker.incidents());
         return seconds == 1 ? status : after(seconds - 1);

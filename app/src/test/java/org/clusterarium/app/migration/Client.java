@@ -25,7 +25,7 @@ final class Client implements AutoCloseable {
     private final Map<NodeAddress, DirectSocket> open = new HashMap<>();
 
     static ServerGateway gateway() {
-        return ServerGateway.brief(
+        return ServerGateway.forCommandLine(
                 GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION));
     }
 
@@ -36,7 +36,7 @@ final class Client implements AutoCloseable {
             if (connection == null) {
                 connection = gateway.forMigration(server, NodeCommand.of("PING"));
                 open.put(server, connection);
-                connection.patience(30_000);
+                connection.timeout(30_000);
             }
             CommandBuffer buffer = new CommandBuffer();
             commands.forEach(buffer::add);
@@ -53,7 +53,7 @@ final class Client implements AutoCloseable {
         List<NodeReply> replies = send(first, commands);
         for (int i = 0;
                 i < 5
-                        && replies.getFirst() instanceof NodeReply.Failure error
+                        && replies.getFirst() instanceof NodeReply.Error error
                         && error.code().matches("MOVED|ASK");
                 i++) {
             NodeAddress other = NodeAddress.of(

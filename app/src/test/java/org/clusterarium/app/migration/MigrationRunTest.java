@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Migrations between real servers. A difference that the comparison must repair is a fault here, unless the test made it. */
-@Tag("slow")
 class MigrationRunTest {
     private static final String ALL_TYPES =
             "SET text a; SET number 12; SET soon x EX 9000; RPUSH list a b 3; SADD words a b; SADD numbers 1 2; HSET hash f v;"
@@ -31,6 +30,7 @@ class MigrationRunTest {
     Path folder;
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"VALKEY_9", "REDIS_8_6"})
     void allTypesGoToANewerServerAndComeBack(TestServer newer) throws Exception {
         try (Servers old = Servers.single(TestServer.REDIS_7);
@@ -63,6 +63,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterGoesToOneOfAnotherSizeWhileSlotsMoveOnBothSides() throws Exception {
         try (Servers source = Servers.cluster(TestServer.VALKEY_9, 2, false);
                 Servers target = Servers.cluster(TestServer.REDIS_7, 3, false);
@@ -90,6 +91,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aTargetThatLosesItsLastWritesInAFailoverGetsThemAgain() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.withSentinel(TestServer.REDIS_7, folder);
@@ -113,6 +115,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void itResumesWithoutANewCopyUnlessTheBacklogIsTooShort() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7, "--repl-backlog-size", "64kb");
                 Servers target = Servers.single(TestServer.REDIS_7)) {
@@ -158,6 +161,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void flushesSwapsAndFunctionsAreFollowed() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7);
@@ -178,6 +182,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aKeyThatExpiresInTheTargetWhileItsExtensionIsOnTheWayComesBackWhole() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7);
@@ -196,6 +201,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void fieldsKeepTheirExpiryBetweenRedisAndValkey() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_8_6);
                 Servers target = Servers.single(TestServer.VALKEY_9)) {
@@ -215,6 +221,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void anOlderTargetStopsAtFieldsThatExpireUnlessTheUserAcceptsThat() throws Exception {
         try (Servers source = Servers.single(TestServer.VALKEY_9);
                 Servers target = Servers.single(TestServer.REDIS_7)) {
@@ -231,6 +238,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aSourceThatRestartsEmptyDoesNotEmptyTheTarget() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7)) {
@@ -247,6 +255,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullTargetAndALargeValueStopItAndItResumes() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7, "--proto-max-bulk-len", "1mb")) {
@@ -271,6 +280,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aTargetThatEvictsKeysStopsIt() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target =
@@ -285,6 +295,7 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void sentinelsDoNotListTheMigrationAsAReplica() throws Exception {
         try (Servers source = Servers.withSentinel(TestServer.VALKEY_9, folder);
                 Servers target = Servers.single(TestServer.REDIS_7);
@@ -301,13 +312,14 @@ class MigrationRunTest {
     }
 
     @Test
+    @Tag("slow")
     void theSourceNeverCountsTheMigrationAsAReplicaThatHasAWrite() throws Exception {
         try (Servers source = Servers.single(TestServer.REDIS_7);
                 Servers target = Servers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             source.run("SET a 1");
-            assertThat(source.ask("WAIT", 1, 1_200)).isEqualTo(new NodeReply.Whole(0));
+            assertThat(source.ask("WAIT", 1, 1_200)).isEqualTo(new NodeReply.Int(0));
         }
     }
 }

@@ -132,7 +132,7 @@ final class Servers implements AutoCloseable {
                 gateway,
                 List.of(seed()),
                 all(),
-                () -> named(command -> gateway.watcher().ask(seed(), command)));
+                () -> named(command -> gateway.forPolling().ask(seed(), command)));
     }
 
     private Optional<NodeAddress> named(Function<NodeCommand, NodeReply> ask) {
@@ -380,8 +380,8 @@ final class Servers implements AutoCloseable {
     static String words(NodeReply reply) {
         return switch (reply) {
             case NodeReply.Text text -> KeyName.exact(text.bytes());
-            case NodeReply.Whole whole -> Long.toString(whole.value());
-            case NodeReply.Sequence all ->
+            case NodeReply.Int whole -> Long.toString(whole.value());
+            case NodeReply.Array all ->
                 all.items().stream().map(Servers::words).collect(Collectors.joining(" ", "(", ")"));
             default -> reply.toString();
         };

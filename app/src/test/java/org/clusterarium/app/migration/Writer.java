@@ -67,8 +67,8 @@ final class Writer implements AutoCloseable {
                         List.of(
                                 NodeCommand.of("RPUSH", list(tag), number),
                                 NodeCommand.of("WAIT", used.hasReplicas() ? 1 : 0, 200)));
-                if (replies.getFirst() instanceof NodeReply.Whole
-                        && replies.getLast() instanceof NodeReply.Whole copies
+                if (replies.getFirst() instanceof NodeReply.Int
+                        && replies.getLast() instanceof NodeReply.Int copies
                         && (copies.value() > 0 || !used.hasReplicas())) {
                     acknowledged
                             .computeIfAbsent(list(tag), any -> new ArrayList<>())

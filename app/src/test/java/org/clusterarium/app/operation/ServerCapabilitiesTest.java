@@ -80,12 +80,12 @@ class ServerCapabilitiesTest {
                 case "tls-cluster" -> pairs(last, "yes");
                 case "cluster-databases" -> pairs(last, "16");
                 case "tls-port" -> pairs(last, "6390");
-                default -> new NodeReply.Nothing();
+                default -> new NodeReply.Nil();
             };
         }
 
         private static NodeReply pairs(String... words) {
-            return new NodeReply.Sequence(
+            return new NodeReply.Array(
                     List.of(words).stream().<NodeReply>map(NodeReply.Text::of).toList());
         }
 

@@ -13,7 +13,7 @@ class ServerFeaturesTest {
     private static final String VALKEY = "redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.2\r\n";
     private static final String KEYS = "db0:keys=5,expires=0,avg_ttl=0\r\n";
     private static final NodeReply KNOWN =
-            new NodeReply.Sequence(List.of(new NodeReply.Nothing(), new NodeReply.Sequence(List.of())));
+            new NodeReply.Array(List.of(new NodeReply.Nil(), new NodeReply.Array(List.of())));
 
     private static ServerFeatures asked(String info, String databases) {
         return asked(info, databases, "");
@@ -27,13 +27,13 @@ class ServerFeaturesTest {
                 pair("cluster-node-timeout", "2000"),
                 pair("databases", "16"),
                 NodeReply.Text.of(commands),
-                new NodeReply.Sequence(List.of()),
-                new NodeReply.Nothing(),
-                new NodeReply.Nothing()));
+                new NodeReply.Array(List.of()),
+                new NodeReply.Nil(),
+                new NodeReply.Nil()));
     }
 
     private static NodeReply pair(String name, String value) {
-        return new NodeReply.Sequence(
+        return new NodeReply.Array(
                 value.isEmpty() ? List.of() : List.of(NodeReply.Text.of(name), NodeReply.Text.of(value)));
     }
 
@@ -97,7 +97,7 @@ class ServerFeaturesTest {
 
     @Test
     void whatIsNotToldIsTakenForHarmless() {
-        NodeReply refused = new NodeReply.Failure("NOPERM no permissions");
+        NodeReply refused = new NodeReply.Error("NOPERM no permissions");
         ServerFeatures server = ServerFeatures.of(Collections.nCopies(ServerFeatures.QUESTIONS.size(), refused));
         assertThat(server).isEqualTo(ServerFeatures.SILENT);
         assertThat(server.mayHoldKeyThatStalls()).isFalse();

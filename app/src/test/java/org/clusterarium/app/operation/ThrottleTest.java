@@ -13,11 +13,11 @@ class ThrottleTest {
         Throttle throttle = new Throttle();
         throttle.sent(1_000_000, 0);
         assertThat(throttle.waitNanos(0)).as("no limit").isZero();
-        assertThat(throttle.mostKeys()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(throttle.maxKeys()).isEqualTo(Integer.MAX_VALUE);
 
         throttle.pace(new OperationPace(1_000), SECOND);
         assertThat(throttle.waitNanos(SECOND)).isZero();
-        assertThat(throttle.mostKeys()).isEqualTo(50);
+        assertThat(throttle.maxKeys()).isEqualTo(50);
         throttle.sent(500, SECOND);
         assertThat(throttle.waitNanos(SECOND)).isEqualTo(SECOND / 2);
         assertThat(throttle.waitNanos(SECOND + SECOND / 4)).isEqualTo(SECOND / 4);
@@ -26,11 +26,11 @@ class ThrottleTest {
         assertThat(throttle.waitNanos(SECOND + SECOND / 4))
                 .as("250 keys are still ahead")
                 .isEqualTo(5 * SECOND / 2);
-        assertThat(throttle.mostKeys()).isEqualTo(5);
+        assertThat(throttle.maxKeys()).isEqualTo(5);
         throttle.pace(OperationPace.FULL, 2 * SECOND);
         assertThat(throttle.waitNanos(2 * SECOND)).isZero();
         throttle.pace(new OperationPace(1), 2 * SECOND);
-        assertThat(throttle.mostKeys()).isEqualTo(1);
+        assertThat(throttle.maxKeys()).isEqualTo(1);
     }
 
     @Test
@@ -52,8 +52,8 @@ class ThrottleTest {
             if (pause > 0) {
                 now += pause + SECOND / 20;
             } else {
-                throttle.sent(throttle.mostKeys(), now);
-                sent += throttle.mostKeys();
+                throttle.sent(throttle.maxKeys(), now);
+                sent += throttle.maxKeys();
             }
         }
         assertThat(sent).isBetween(9_900, 10_100);

@@ -110,7 +110,7 @@ class AuditLogTest {
                                 .toCompletableFuture()
                                 .join())
                         .hasSize(3)
-                        .startsWith(NodeReply.Text.of("OK"), new NodeReply.Whole(0));
+                        .startsWith(NodeReply.Text.of("OK"), new NodeReply.Int(0));
                 assertThat(session.gateway()
                                 .sendAll(server.address(), List.of(commands.get(0), NodeCommand.of("FLUSHALL")))
                                 .toCompletableFuture())

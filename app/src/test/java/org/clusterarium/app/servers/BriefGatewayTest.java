@@ -4,6 +4,6 @@ package org.clusterarium.app.servers;
 class BriefGatewayTest extends ServerGatewayTest {
     @Override
     ServerGateway gateway(GatewayOptions options) {
-        return ServerGateway.brief(options);
+        return ServerGateway.forCommandLine(options);
     }
 }

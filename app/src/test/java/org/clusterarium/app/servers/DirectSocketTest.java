@@ -24,13 +24,13 @@ class DirectSocketTest {
                 DirectSocket client = DirectSocket.open(options, NodeAddress.of("127.0.0.1", server.getLocalPort()));
                 Socket node = server.accept()) {
             node.getOutputStream().write("+first\r\n".getBytes(StandardCharsets.US_ASCII));
-            client.patience(10_000);
+            client.timeout(10_000);
             assertThat(client.reply()).isEqualTo(NodeReply.Text.of("first"));
 
-            client.patience(20);
+            client.timeout(20);
             assertThatThrownBy(client::reply).isInstanceOf(SocketTimeoutException.class);
 
-            client.patience(10_000);
+            client.timeout(10_000);
             node.getOutputStream().write("+second\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(client.reply()).isEqualTo(NodeReply.Text.of("second"));
         }

@@ -107,7 +107,7 @@ class EndlessReplyTest {
 
     private static ServerGateway gateway(boolean isBrief, GatewayLimits limits) {
         GatewayOptions options = GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, limits);
-        return isBrief ? ServerGateway.brief(options) : new ServerGateway(options);
+        return isBrief ? ServerGateway.forCommandLine(options) : new ServerGateway(options);
     }
 
     private static NodeReply ask(ServerGateway gateway, Server server) {

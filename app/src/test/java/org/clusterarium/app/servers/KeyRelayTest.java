@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Slots on their way from the first to the second of two real servers. */
 class KeyRelayTest {
-    private static final NodeReply NONE = new NodeReply.Whole(0);
+    private static final NodeReply NONE = new NodeReply.Int(0);
 
     private static RealCluster cluster;
     private static ServerGateway gateway;
@@ -84,7 +84,7 @@ class KeyRelayTest {
     }
 
     private static List<NodeReply> relay(SlotRelay.Load... loads) {
-        return relay(gateway.carryingOut(), source(), target(), loads);
+        return relay(gateway.forSteps(), source(), target(), loads);
     }
 
     private static NodeAddress source() {
@@ -110,8 +110,8 @@ class KeyRelayTest {
         cluster.send(0, "PEXPIRE", "{b}mortal", "100000");
         cluster.send(0, "RPUSH", "{b}list", "1", "2");
         // on a busy machine the servers can seem far away for a moment
-        Eventually.isTrue("the servers are near enough", () -> canRelay(gateway.carryingOut()));
-        assertThat(gateway.carryingOut()
+        Eventually.isTrue("the servers are near enough", () -> canRelay(gateway.forSteps()));
+        assertThat(gateway.forSteps()
                         .canRelay(source(), NodeAddress.of("127.0.0.1", 1))
                         .toCompletableFuture()
                         .join())
@@ -120,11 +120,11 @@ class KeyRelayTest {
         assertThat(relay(load("{b}text", "{b}gone", "{b}mortal", "{b}list"))).containsExactly(SlotRelay.DONE);
         assertThat(cluster.send(0, "GET", "{b}text").complaint()).startsWith("ASK ");
         assertThat(atTarget("GET", "{b}text")).isEqualTo(NodeReply.Text.of("x"));
-        assertThat(atTarget("LLEN", "{b}list")).isEqualTo(new NodeReply.Whole(2));
-        assertThat(atTarget("PTTL", "{b}text")).isEqualTo(new NodeReply.Whole(-1));
+        assertThat(atTarget("LLEN", "{b}list")).isEqualTo(new NodeReply.Int(2));
+        assertThat(atTarget("PTTL", "{b}text")).isEqualTo(new NodeReply.Int(-1));
         assertThat(atTarget("PTTL", "{b}mortal"))
                 .isInstanceOfSatisfying(
-                        NodeReply.Whole.class, left -> assertThat(left.value()).isBetween(1L, 100_000L));
+                        NodeReply.Int.class, left -> assertThat(left.value()).isBetween(1L, 100_000L));
     }
 
     @Test
@@ -134,7 +134,7 @@ class KeyRelayTest {
         assertThat(relay(loads)).as("by both hands").hasSize(70).containsOnly(SlotRelay.DONE);
         for (SlotRelay.Load load : loads) {
             assertThat(atTarget("GET", key(load))).isEqualTo(NodeReply.Text.of("x"));
-            assertThat(atTarget("PTTL", key(load))).isEqualTo(new NodeReply.Whole(-1));
+            assertThat(atTarget("PTTL", key(load))).isEqualTo(new NodeReply.Int(-1));
         }
     }
 
@@ -153,7 +153,7 @@ class KeyRelayTest {
         atTarget("SET", "{f}2", "somebody's");
         assertThat(relay(doubled, load("{g}small", "{g}big"))).containsExactly(SlotRelay.DECLINED, SlotRelay.DECLINED);
         assertThat(cluster.send(0, "GET", "{f}1")).isEqualTo(NodeReply.Text.of("x"));
-        assertThat(cluster.send(0, "GET", "{f}nothing")).as("not marked").isEqualTo(new NodeReply.Nothing());
+        assertThat(cluster.send(0, "GET", "{f}nothing")).as("not marked").isEqualTo(new NodeReply.Nil());
         assertThat(atTarget("EXISTS", "{f}1")).isEqualTo(NONE);
         assertThat(atTarget("GET", "{f}2")).isEqualTo(NodeReply.Text.of("somebody's"));
         assertThat(atTarget("EXISTS", "{g}small")).isEqualTo(NONE);
@@ -171,7 +171,7 @@ class KeyRelayTest {
         cluster.send(0, "MSET", "{j}1", "old", "{j}2", "x");
         try (TcpProxy proxy = TcpProxy.to(target())) {
             proxy.when("RESTORE-ASKING", () -> cluster.send(0, "SET", "{j}1", "new"));
-            assertThat(relay(gateway.carryingOut(), source(), proxy.address(), load("{j}1", "{j}2")))
+            assertThat(relay(gateway.forSteps(), source(), proxy.address(), load("{j}1", "{j}2")))
                     .containsExactly(SlotRelay.DECLINED);
         }
         assertThat(cluster.send(0, "GET", "{j}1")).isEqualTo(NodeReply.Text.of("new"));
@@ -183,7 +183,7 @@ class KeyRelayTest {
         SlotRelay.Load[] loads = loads("q", 3);
         try (TcpProxy proxy = TcpProxy.to(target())) {
             proxy.when("RESTORE-ASKING", () -> cluster.send(0, "DEL", key(loads[1])));
-            assertThat(relay(gateway.carryingOut(), source(), proxy.address(), loads))
+            assertThat(relay(gateway.forSteps(), source(), proxy.address(), loads))
                     .hasSize(3)
                     .containsOnly(SlotRelay.DECLINED);
         }
@@ -198,7 +198,7 @@ class KeyRelayTest {
         SlotRelay.Load[] loads = loads("n", 100);
         try (TcpProxy proxy = TcpProxy.to(source())) {
             proxy.when("EXEC", proxy::close);
-            assertThat(relay(gateway.carryingOut(), proxy.address(), target(), loads))
+            assertThat(relay(gateway.forSteps(), proxy.address(), target(), loads))
                     .hasSizeLessThan(loads.length)
                     .allSatisfy(outcome -> assertThat(outcome).isInstanceOf(NodeReply.Unreachable.class));
         }
@@ -208,7 +208,7 @@ class KeyRelayTest {
     void whoeverOnlyObservesOrIsNoStepOfAPlanRelaysNothing() {
         try (ServerGateway observer =
                 new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
-            ClusterGateway steps = observer.carryingOut();
+            ClusterGateway steps = observer.forSteps();
             assertThat(canRelay(steps)).isFalse();
             assertThat(canRelay(gateway)).isFalse();
             SlotRelay.Load load = load("{k}");

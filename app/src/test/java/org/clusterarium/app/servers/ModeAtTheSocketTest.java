@@ -183,10 +183,10 @@ class ModeAtTheSocketTest {
                 TcpProxy proxy = TcpProxy.to(server.address());
                 ServerGateway gateway = new ServerGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (NodeCommand command : commands) {
-                gateway.carryingOut()
+                gateway.forSteps()
                         .send(proxy.address(), command)
                         .toCompletableFuture()
-                        .exceptionally(refused -> new NodeReply.Failure(String.valueOf(refused.getMessage())))
+                        .exceptionally(refused -> new NodeReply.Error(String.valueOf(refused.getMessage())))
                         .join();
             }
             return commandsIn(proxy.sent());
@@ -340,7 +340,7 @@ class ModeAtTheSocketTest {
     }
 
     private static List<NodeReply> items(NodeReply reply) {
-        return ((NodeReply.Sequence) reply).items();
+        return ((NodeReply.Array) reply).items();
     }
 
     private static NodeReply send(ServerGateway gateway, NodeAddress node, String name, String... arguments) {

@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
 class RelayCommandsTest {
-    private static final NodeReply.Whole SECOND = new NodeReply.Whole(1_000);
+    private static final NodeReply.Int SECOND = new NodeReply.Int(1_000);
     private static final SlotRelay.Load LOAD = new SlotRelay.Load(7, bytes("a", "gone", "b", "c"));
 
     private static List<byte[]> bytes(String... words) {
@@ -26,7 +26,7 @@ class RelayCommandsTest {
     }
 
     private static NodeReply list(Object... items) {
-        return new NodeReply.Sequence(Stream.of(items)
+        return new NodeReply.Array(Stream.of(items)
                 .map(item -> item instanceof String text ? NodeReply.Text.of(text) : (NodeReply) item)
                 .toList());
     }
@@ -52,18 +52,18 @@ class RelayCommandsTest {
 
     @Test
     void everyKeyThatThereWasIsRestoredWithTheTimeThatItHasLeft() throws IOException {
-        assertThat(copied(list("A", new NodeReply.Nothing(), "B", SECOND, "C")))
+        assertThat(copied(list("A", new NodeReply.Nil(), "B", SECOND, "C")))
                 .isEqualTo("3 RESTORE-ASKING a 0 <A> RESTORE-ASKING b 1000 <B> RESTORE-ASKING c 0 <C> ");
-        assertThat(copied(list(list("dump"), SECOND, new NodeReply.Nothing(), "", list("dump"))))
+        assertThat(copied(list(list("dump"), SECOND, new NodeReply.Nil(), "", list("dump"))))
                 .as("what is no string comes as the source dumps it; a string may be empty")
                 .isEqualTo("3 RESTORE-ASKING a 1000 dump RESTORE-ASKING b 0 <> RESTORE-ASKING c 0 dump ");
-        assertThat(copied(list("A", new NodeReply.Whole(0), new NodeReply.Nothing(), "B", "C")))
+        assertThat(copied(list("A", new NodeReply.Int(0), new NodeReply.Nil(), "B", "C")))
                 .as("what is about to expire shall not live for ever")
                 .startsWith("3 RESTORE-ASKING a 1 <A> ");
-        assertThat(copied(new NodeReply.Nothing()))
+        assertThat(copied(new NodeReply.Nil()))
                 .as("the values were too much")
                 .isEqualTo("0 ");
-        assertThat(copied(new NodeReply.Failure("NOPERM"))).isEqualTo("0 ");
+        assertThat(copied(new NodeReply.Error("NOPERM"))).isEqualTo("0 ");
     }
 
     @Test
@@ -77,17 +77,17 @@ class RelayCommandsTest {
                 .startsWith("MULTI EVAL ")
                 .endsWith(" 0 " + "0123456789".repeat(4) + " 7 2 a b 8 1 c EXEC ");
         assertThat(RelayCommands.outcomes(
-                        list(list(new NodeReply.Whole(0), new NodeReply.Whole(2), new NodeReply.Whole(-1))), 3))
+                        list(list(new NodeReply.Int(0), new NodeReply.Int(2), new NodeReply.Int(-1))), 3))
                 .containsExactly(SlotRelay.DONE, SlotRelay.KEYS_LEFT, SlotRelay.DECLINED);
     }
 
     @Test
     void onlyAWholeTransactionReleasesSlots() {
         assertThat(List.of(
-                        new NodeReply.Nothing(),
+                        new NodeReply.Nil(),
                         list(),
-                        list(new NodeReply.Failure("ERR Target node is not a master")),
-                        new NodeReply.Failure("EXECABORT")))
+                        list(new NodeReply.Error("ERR Target node is not a master")),
+                        new NodeReply.Error("EXECABORT")))
                 .allSatisfy(told -> assertThat(RelayCommands.outcomes(told, 2))
                         .containsExactly(SlotRelay.DECLINED, SlotRelay.DECLINED));
     }
@@ -106,8 +106,8 @@ class RelayCommandsTest {
     void aSetslotThatWaitsForReplicasIsNoPartOfATransaction() {
         NodeReply redis = NodeReply.Text.of("redis_version:8.0.6\r\n");
         NodeReply valkey = NodeReply.Text.of("redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.1\r\n");
-        NodeReply watch = list("watch", new NodeReply.Whole(-2), list("noscript", "fast"));
-        NodeReply setslot = list("cluster|setslot", new NodeReply.Whole(-4), list("admin", "stale"));
+        NodeReply watch = list("watch", new NodeReply.Int(-2), list("noscript", "fast"));
+        NodeReply setslot = list("cluster|setslot", new NodeReply.Int(-4), list("admin", "stale"));
         NodeReply ok = NodeReply.Text.of("OK");
         assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), ok))).isTrue();
         assertThat(RelayCommands.versionSupportsRelay(redis)).isTrue();
@@ -115,10 +115,10 @@ class RelayCommandsTest {
         assertThat(RelayCommands.versionSupportsRelay(
                         NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
                 .isFalse();
-        assertThat(RelayCommands.shownBy(List.of(list(watch, new NodeReply.Nothing()), ok)))
+        assertThat(RelayCommands.shownBy(List.of(list(watch, new NodeReply.Nil()), ok)))
                 .as("servers before 7.0")
                 .isFalse();
-        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), new NodeReply.Failure("NOPERM"))))
+        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), new NodeReply.Error("NOPERM"))))
                 .isFalse();
     }
 }

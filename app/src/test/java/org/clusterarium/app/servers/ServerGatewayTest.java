@@ -33,17 +33,17 @@ class ServerGatewayTest {
             NodeAddress node = server.address();
             assertThat(send(gateway, node, "SET", "key", "value")).isEqualTo(NodeReply.Text.of("OK"));
             assertThat(send(gateway, node, "GET", "key")).isEqualTo(NodeReply.Text.of("value"));
-            assertThat(send(gateway, node, "GET", "nothing")).isEqualTo(new NodeReply.Nothing());
-            assertThat(send(gateway, node, "INCRBY", "number", "-7")).isEqualTo(new NodeReply.Whole(-7));
+            assertThat(send(gateway, node, "GET", "nothing")).isEqualTo(new NodeReply.Nil());
+            assertThat(send(gateway, node, "INCRBY", "number", "-7")).isEqualTo(new NodeReply.Int(-7));
             assertThat(send(gateway, node, "MGET", "key", "nothing"))
-                    .isEqualTo(new NodeReply.Sequence(List.of(NodeReply.Text.of("value"), new NodeReply.Nothing())));
+                    .isEqualTo(new NodeReply.Array(List.of(NodeReply.Text.of("value"), new NodeReply.Nil())));
             assertThat(send(gateway, node, "EVAL", "return {1, {'a', {}}, {err='NO way'}}", "0"))
-                    .isEqualTo(new NodeReply.Sequence(List.of(
-                            new NodeReply.Whole(1),
-                            new NodeReply.Sequence(List.of(NodeReply.Text.of("a"), new NodeReply.Sequence(List.of()))),
-                            new NodeReply.Failure("NO way"))));
+                    .isEqualTo(new NodeReply.Array(List.of(
+                            new NodeReply.Int(1),
+                            new NodeReply.Array(List.of(NodeReply.Text.of("a"), new NodeReply.Array(List.of()))),
+                            new NodeReply.Error("NO way"))));
             assertThat(send(gateway, node, "INCR", "key"))
-                    .isEqualTo(new NodeReply.Failure("ERR value is not an integer or out of range"));
+                    .isEqualTo(new NodeReply.Error("ERR value is not an integer or out of range"));
         }
     }
 
@@ -51,11 +51,11 @@ class ServerGatewayTest {
     void anObservingConnectionSendsNothingButItsList() {
         try (RealRedis server = RealRedis.start();
                 ServerGateway gateway = gateway(ConnectionMode.OBSERVE, SecretSupplier.NONE)) {
-            assertThat(send(gateway, server.address(), "DBSIZE")).isEqualTo(new NodeReply.Whole(0));
+            assertThat(send(gateway, server.address(), "DBSIZE")).isEqualTo(new NodeReply.Int(0));
             assertThatThrownBy(() -> send(gateway, server.address(), "SET", "key", "value"))
                     .hasCauseInstanceOf(CommandRefusedException.class)
                     .hasMessageContaining("SET is not permitted");
-            assertThat(send(gateway, server.address(), "DBSIZE")).isEqualTo(new NodeReply.Whole(0));
+            assertThat(send(gateway, server.address(), "DBSIZE")).isEqualTo(new NodeReply.Int(0));
             assertThat(text(gateway, server.address(), "INFO", "commandstats")).doesNotContain("cmdstat_set:");
         }
     }
@@ -71,11 +71,11 @@ class ServerGatewayTest {
             assertThat(send(with, server.address(), "PING")).isEqualTo(NodeReply.Text.of("PONG"));
             assertThat(send(without, server.address(), "PING"))
                     .isInstanceOfSatisfying(
-                            NodeReply.Failure.class,
+                            NodeReply.Error.class,
                             failure -> assertThat(failure.code()).isEqualTo("NOAUTH"));
             assertThat(send(mistaken, server.address(), "PING"))
                     .isInstanceOfSatisfying(
-                            NodeReply.Failure.class,
+                            NodeReply.Error.class,
                             failure -> assertThat(failure.code()).isEqualTo("WRONGPASS"));
         }
     }

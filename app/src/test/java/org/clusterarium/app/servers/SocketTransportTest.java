@@ -98,7 +98,7 @@ class SocketTransportTest {
                 visit.say("+OK");
                 assertThat(visit.heard()).isEqualTo("ECHO 1");
                 visit.say("-ERR no");
-                assertThat(answers.join()).containsExactly(OK, new NodeReply.Failure("ERR no"));
+                assertThat(answers.join()).containsExactly(OK, new NodeReply.Error("ERR no"));
                 CompletableFuture<List<NodeReply>> next = inTurn(transport, node, 1);
                 assertThat(visit.heard()).isEqualTo("ECHO 0");
                 visit.say("+OK");
@@ -127,8 +127,8 @@ class SocketTransportTest {
                 visit.say("*2\r\n$1\r\nx\r\n$-1");
                 assertThat(again.join())
                         .containsExactly(
-                                new NodeReply.Whole(7),
-                                new NodeReply.Sequence(List.of(NodeReply.Text.of("x"), new NodeReply.Nothing())));
+                                new NodeReply.Int(7),
+                                new NodeReply.Array(List.of(NodeReply.Text.of("x"), new NodeReply.Nil())));
             }
         }
     }
@@ -146,7 +146,7 @@ class SocketTransportTest {
                 visit.heard();
                 visit.say("-ERR max number of clients reached");
             }
-            NodeReply full = new NodeReply.Failure("ERR max number of clients reached");
+            NodeReply full = new NodeReply.Error("ERR max number of clients reached");
             assertThat(answers.join()).containsExactly(full, full);
         }
     }

@@ -85,7 +85,7 @@ class TypedCommandsTest {
             CommandTable table = table(gateway, server);
             try (ClusterGateway typed = gateway.typed(table::traits)) {
                 assertThat(typed.ask(server.address(), NodeCommand.of("GET", "k")))
-                        .isEqualTo(new NodeReply.Nothing());
+                        .isEqualTo(new NodeReply.Nil());
                 typed.ask(server.address(), NodeCommand.of("ACL", "GENPASS", "32"));
                 assertThatThrownBy(() -> typed.ask(server.address(), NodeCommand.of("SET", "k", "v")))
                         .hasCauseInstanceOf(CommandRefusedException.class);

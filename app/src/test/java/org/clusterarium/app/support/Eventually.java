@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Waits for a condition, not for a time. */
 public final class Eventually {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private Eventually() {}
@@ -22,12 +22,12 @@ public final class Eventually {
 
     /** As {@link #isTrue(String, BooleanSupplier)}, with words that tell what was seen last. */
     public static void isTrue(Supplier<String> what, BooleanSupplier condition) {
-        isTrue(what, PATIENCE, condition);
+        isTrue(what, TIMEOUT, condition);
     }
 
     /** The same for what may take longer than a minute. */
-    public static void isTrue(Supplier<String> what, Duration patience, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public static void isTrue(Supplier<String> what, Duration timeout, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadline)
                     .as(() -> "waited too long until " + what.get())

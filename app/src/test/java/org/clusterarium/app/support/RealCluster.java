@@ -20,11 +20,11 @@ import org.clusterarium.testservers.TestServer;
 public final class RealCluster implements AutoCloseable {
     private static final String NODE_TIMEOUT_MILLIS = "1000";
     /** On a busy machine a server that has just started takes longer to answer than users would wait. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final List<RealRedis> servers = new ArrayList<>();
     private final ServerGateway admin = new ServerGateway(
-            ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT.withCommandTimeout(PATIENCE));
+            ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT.withCommandTimeout(TIMEOUT));
 
     private RealCluster() {}
 

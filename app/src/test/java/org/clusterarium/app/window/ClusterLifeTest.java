@@ -354,7 +354,7 @@ class ClusterLifeTest {
     }
 
     private long count(RealRedis server) {
-        return ((NodeReply.Whole) send(server, "DBSIZE")).value();
+        return ((NodeReply.Int) send(server, "DBSIZE")).value();
     }
 
     private NodeReply send(RealRedis server, String name, String... arguments) {

@@ -120,7 +120,7 @@ class ClusterUpgradeTest {
     }
 
     private boolean hasAllKeys(int server) {
-        return cluster.send(server, "DBSIZE").equals(new NodeReply.Whole(KEYS));
+        return cluster.send(server, "DBSIZE").equals(new NodeReply.Int(KEYS));
     }
 
     private String delayCopies(String seconds) {

@@ -52,7 +52,7 @@ class CommandCasesTest {
         NodeReply reply = ADMIN.send(server.address(), NodeCommand.of(name, arguments))
                 .toCompletableFuture()
                 .join();
-        assertThat(reply).isNotInstanceOfAny(NodeReply.Failure.class, NodeReply.Unreachable.class);
+        assertThat(reply).isNotInstanceOfAny(NodeReply.Error.class, NodeReply.Unreachable.class);
     }
 
     @BeforeEach
@@ -61,7 +61,7 @@ class CommandCasesTest {
     }
 
     private static String timeoutOf(int server) {
-        return ((NodeReply.Sequence) cluster.send(server, "CONFIG", "GET", "cluster-node-timeout"))
+        return ((NodeReply.Array) cluster.send(server, "CONFIG", "GET", "cluster-node-timeout"))
                 .items()
                 .get(1)
                 .text()

@@ -91,7 +91,7 @@ final class DamagedCluster implements AutoCloseable {
 
     void must(int server, String name, String... arguments) {
         NodeReply reply = cluster.send(server, name, arguments);
-        assertThat(reply instanceof NodeReply.Failure refused ? refused.message() : "")
+        assertThat(reply instanceof NodeReply.Error refused ? refused.message() : "")
                 .as("%s %s", name, List.of(arguments))
                 .isEmpty();
     }
@@ -165,7 +165,7 @@ final class DamagedCluster implements AutoCloseable {
         long all = 0;
         for (int master = 0; master < MASTERS; master++) {
             SlotSet own = itself(master).slots();
-            all += ((NodeReply.Whole) cluster.send(master, "DBSIZE")).value();
+            all += ((NodeReply.Int) cluster.send(master, "DBSIZE")).value();
             for (int slot : keys.keySet()) {
                 if (own.contains(slot)) {
                     Map<String, String> ofSlot = keys(slot);
@@ -173,7 +173,7 @@ final class DamagedCluster implements AutoCloseable {
                             cluster.send(master, "MGET", ofSlot.keySet().toArray(String[]::new));
                     assertThat(values)
                             .as("%s: keys of slot %d", after, slot)
-                            .isEqualTo(new NodeReply.Sequence(ofSlot.values().stream()
+                            .isEqualTo(new NodeReply.Array(ofSlot.values().stream()
                                     .map(value -> (NodeReply) NodeReply.Text.of(value))
                                     .toList()));
                 }

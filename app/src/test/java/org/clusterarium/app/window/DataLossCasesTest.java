@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and moves that would miss keys end with an error. */
-@Tag("slow")
 class DataLossCasesTest {
     /** Of the first master. */
     private static final String SLOT = "5";
@@ -58,6 +57,7 @@ class DataLossCasesTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void aBackupFailsIfASlotMovedMeanwhile(boolean comesBack) {
         cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "1000");
@@ -90,6 +90,7 @@ class DataLossCasesTest {
     }
 
     @Test
+    @Tag("slow")
     void aMasterThatCannotSaveGetsNoSlots() throws IOException {
         Files.createDirectories(cluster.server(1).folder().resolve("dump.rdb/in-the-way"));
         ask(1, "CONFIG", "SET", "save", "3600 1");

@@ -53,7 +53,7 @@ class HotKeysCommandTest {
 
             assertThat(commands.err()).contains("For 2 s, each server will measure");
             assertThat(commands.out()).startsWith(HOT + " is the hottest key. It takes ");
-            assertThat(cluster.send(0, "HOTKEYS", "GET")).as("nothing is left").isEqualTo(new NodeReply.Nothing());
+            assertThat(cluster.send(0, "HOTKEYS", "GET")).as("nothing is left").isEqualTo(new NodeReply.Nil());
         }
     }
 

@@ -146,13 +146,13 @@ class KeyCommandTest {
         Path value = Files.writeString(folder.resolve("value"), "new");
 
         edit("{a}", "--persist");
-        assertThat(send("TTL", "{a}")).isEqualTo(new NodeReply.Whole(-1));
+        assertThat(send("TTL", "{a}")).isEqualTo(new NodeReply.Int(-1));
         undo();
-        assertThat(send("TTL", "{a}")).isNotEqualTo(new NodeReply.Whole(-1));
+        assertThat(send("TTL", "{a}")).isNotEqualTo(new NodeReply.Int(-1));
         send("PEXPIREAT", "{a}", "4000000000000");
 
         edit("{a}", "--rename", "{a}b");
-        assertThat(send("EXISTS", "{a}")).isEqualTo(new NodeReply.Whole(0));
+        assertThat(send("EXISTS", "{a}")).isEqualTo(new NodeReply.Int(0));
         undo();
 
         edit(
@@ -167,10 +167,10 @@ class KeyCommandTest {
         undo();
 
         edit("{a}", "--delete", "--copy", folder.resolve("2").toString());
-        assertThat(send("EXISTS", "{a}")).isEqualTo(new NodeReply.Whole(0));
+        assertThat(send("EXISTS", "{a}")).isEqualTo(new NodeReply.Int(0));
         undo();
         assertThat(send("DUMP", "{a}")).isEqualTo(before);
-        assertThat(send("PEXPIRETIME", "{a}")).isEqualTo(new NodeReply.Whole(4_000_000_000_000L));
+        assertThat(send("PEXPIRETIME", "{a}")).isEqualTo(new NodeReply.Int(4_000_000_000_000L));
 
         try (Stream<Path> files = Files.walk(folder.resolve("state"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -197,8 +197,8 @@ class KeyCommandTest {
                 .isEqualTo(1);
         assertThat(commands.err()).contains("would block the server");
         assertThat(copy).doesNotExist();
-        assertThat(send("EXISTS", "a", "a")).isEqualTo(new NodeReply.Whole(2));
-        assertThat(send("EXISTS", "large")).isEqualTo(new NodeReply.Whole(1));
+        assertThat(send("EXISTS", "a", "a")).isEqualTo(new NodeReply.Int(2));
+        assertThat(send("EXISTS", "large")).isEqualTo(new NodeReply.Int(1));
         edit("large", "--delete");
         assertThat(commands.out()).doesNotContain("undo");
     }
@@ -269,11 +269,11 @@ class KeyCommandTest {
     }
 
     private long longestMicros(int server) {
-        List<NodeReply> log = ((NodeReply.Sequence) cluster.send(server, "SLOWLOG", "GET", "-1")).items();
+        List<NodeReply> log = ((NodeReply.Array) cluster.send(server, "SLOWLOG", "GET", "-1")).items();
         assertThat(log).hasSizeGreaterThan(5);
         return log.stream()
-                .map(entry -> ((NodeReply.Sequence) entry).items().get(2))
-                .mapToLong(micros -> ((NodeReply.Whole) micros).value())
+                .map(entry -> ((NodeReply.Array) entry).items().get(2))
+                .mapToLong(micros -> ((NodeReply.Int) micros).value())
                 .sum();
     }
 }

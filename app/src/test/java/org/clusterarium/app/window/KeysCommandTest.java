@@ -57,7 +57,7 @@ class KeysCommandTest {
     private static void must(RealCluster cluster, List<String> words) {
         NodeReply reply =
                 cluster.send(0, words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
-        assertThat(reply).as(words.getFirst()).isNotInstanceOf(NodeReply.Failure.class);
+        assertThat(reply).as(words.getFirst()).isNotInstanceOf(NodeReply.Error.class);
     }
 
     private static void many(
@@ -116,7 +116,7 @@ class KeysCommandTest {
                 String name = new String(key, StandardCharsets.UTF_8);
                 String type = cluster.send(0, "TYPE", name).text().orElseThrow();
                 NodeReply bytes = cluster.send(0, "MEMORY", "USAGE", name, "SAMPLES", "0");
-                usage.merge(TYPES.get(type), ((NodeReply.Whole) bytes).value(), Long::sum);
+                usage.merge(TYPES.get(type), ((NodeReply.Int) bytes).value(), Long::sum);
             }
 
             String address = cluster.addresses().getFirst().hostAndPort();

@@ -77,7 +77,7 @@ class LeavingMasterTest {
             int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
             int owner = owners.getOrDefault(slot, slot / (HashSlot.COUNT / 4));
             NodeReply reply = cluster.send(Math.min(3, owner), "SET", key, "x");
-            if (reply instanceof NodeReply.Failure refused) {
+            if (reply instanceof NodeReply.Error refused) {
                 String[] words = refused.message().split(" ");
                 if (words[0].equals("MOVED")) {
                     moved++;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("servers")
 class LessonsOnRealServersTest extends LessonClaims {
     /** The real redis-cli moves slots one by one. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final TestServer server;
 
@@ -105,7 +105,7 @@ class LessonsOnRealServersTest extends LessonClaims {
                 new ExperimentDriver(experiment, watched, Optional.of(terminal), Runnable::run, failure::complete);
         Eventually.isTrue(
                 () -> driver.run().waitsFor() + " after " + driver.run().typed() + ", with logs in " + folder,
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     driver.advance();
                     assertThat(failure.getNow(null)).isNull();

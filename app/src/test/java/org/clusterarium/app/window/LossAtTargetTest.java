@@ -80,7 +80,7 @@ class LossAtTargetTest {
 
             assertThat(commands.said()).contains("[STOPPED]", address(cluster, 1) + " has evicted keys");
             assertThat(cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", "1"))
-                    .isEqualTo(new NodeReply.Whole(KEYS_PER_SLOT));
+                    .isEqualTo(new NodeReply.Int(KEYS_PER_SLOT));
         }
     }
 
@@ -99,7 +99,7 @@ class LossAtTargetTest {
                             .number("evicted_keys")
                             .orElseThrow())
                     .isPositive();
-            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(0));
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
         }
     }
 
@@ -115,7 +115,7 @@ class LossAtTargetTest {
                     .isOne();
 
             assertThat(commands.err()).contains("would delete other keys", "--evict");
-            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(1));
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
         }
     }
 
@@ -149,7 +149,7 @@ class LossAtTargetTest {
                     .isOne();
 
             assertThat(commands.said()).contains("[STOPPED]", address(cluster, 3) + " has refused");
-            assertThat(((NodeReply.Whole) connection.call(NodeCommand.of("DBSIZE"))).value())
+            assertThat(((NodeReply.Int) connection.call(NodeCommand.of("DBSIZE"))).value())
                     .isGreaterThan(4_000);
         }
     }

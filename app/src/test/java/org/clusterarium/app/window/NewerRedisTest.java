@@ -79,8 +79,8 @@ class NewerRedisTest {
             server.kill();
             Files.copy(file, server.folder().resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
             server.startAgain();
-            Eventually.isTrue("it answers", () -> reader.send(0, "DBSIZE") instanceof NodeReply.Whole);
-            return ((NodeReply.Whole) reader.send(0, "DBSIZE")).value();
+            Eventually.isTrue("it answers", () -> reader.send(0, "DBSIZE") instanceof NodeReply.Int);
+            return ((NodeReply.Int) reader.send(0, "DBSIZE")).value();
         }
     }
 

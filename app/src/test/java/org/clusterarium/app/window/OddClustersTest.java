@@ -156,7 +156,7 @@ class OddClustersTest {
             assertThat(commands.execute("cluster", "fix", seed, "--yes")).isEqualTo(1);
             assertThat(commands.said())
                     .contains("[OK]", "holds 2 keys of slot 7", both, "--bring-back-keys", "--delete-differing-copies");
-            assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + slot)).isEqualTo(new NodeReply.Whole(2));
+            assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + slot)).isEqualTo(new NodeReply.Int(2));
         }
         assertThat(commands.execute("cluster", "fix", seed, "--bring-back-keys", "--yes"))
                 .isEqualTo(1);
@@ -170,7 +170,7 @@ class OddClustersTest {
     /** Some word whose hash slot this is. */
     private static String tag(RealCluster cluster, int slot) {
         for (int i = 0; ; i++) {
-            if (cluster.send(0, "CLUSTER", "KEYSLOT", "t" + i).equals(new NodeReply.Whole(slot))) {
+            if (cluster.send(0, "CLUSTER", "KEYSLOT", "t" + i).equals(new NodeReply.Int(slot))) {
                 return "t" + i;
             }
         }

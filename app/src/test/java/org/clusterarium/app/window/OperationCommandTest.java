@@ -133,7 +133,7 @@ class OperationCommandTest {
     private static long keysOfMasters(RealCluster cluster) {
         long keys = 0;
         for (int i = 0; i < 3; i++) {
-            keys += ((NodeReply.Whole) cluster.send(i, "DBSIZE")).value();
+            keys += ((NodeReply.Int) cluster.send(i, "DBSIZE")).value();
         }
         return keys;
     }

@@ -31,11 +31,11 @@ class PreviewLoadTest {
     void onlyTheSlotsThatMoveAreLookedAt(TestServer server) {
         try (RealCluster cluster = RealCluster.start(server, 3, 0)) {
             for (int master = 0; master < 3; master++) {
-                assertThat(cluster.send(master, "EVAL", FILL, "0")).isEqualTo(new NodeReply.Whole(1));
+                assertThat(cluster.send(master, "EVAL", FILL, "0")).isEqualTo(new NodeReply.Int(1));
             }
             long moved = IntStream.range(0, SLOTS)
                     .mapToObj(slot -> cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
-                    .mapToLong(keys -> ((NodeReply.Whole) keys).value())
+                    .mapToLong(keys -> ((NodeReply.Int) keys).value())
                     .sum();
             cluster.everywhere("CONFIG", "RESETSTAT");
             Commands commands = new Commands(folder);

@@ -56,7 +56,7 @@ class ProofOfResultTest {
     }
 
     private static long keys(NodeAddress server) throws Exception {
-        return ((NodeReply.Whole) send(server, "DBSIZE")).value();
+        return ((NodeReply.Int) send(server, "DBSIZE")).value();
     }
 
     /** @param line with {0}, {1} … for the addresses */
@@ -201,7 +201,7 @@ class ProofOfResultTest {
                     () -> run("cluster import {0} --from {1} --throttle 200", servers, List.of()));
             Eventually.isTrue(
                     "keys have arrived",
-                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Whole keys && keys.value() > 0);
+                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 0);
             cluster.send(1, "CONFIG", "SET", "maxmemory", "3mb");
             cluster.send(1, "SETRANGE", "c", "4000000", "x");
             assertThat(exit.get()).as(commands.said()).isOne();
@@ -278,7 +278,7 @@ class ProofOfResultTest {
                     CompletableFuture.supplyAsync(() -> reshard(servers, List.of("--throttle", "50")));
             Eventually.isTrue(
                     "keys have arrived",
-                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Whole keys && keys.value() > 1);
+                    () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 1);
             cluster.send(1, "CONFIG", "SET", "maxmemory", "1");
             assertThat(move.get()).as(commands.said()).isOne();
 
@@ -298,11 +298,11 @@ class ProofOfResultTest {
             List<NodeAddress> servers = cluster.addresses();
             fill(servers.get(0));
             Eventually.isTrue(
-                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Whole(120)));
+                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(120)));
             cluster.send(3, "CONFIG", "SET", "replica-ignore-maxmemory", "no", "maxmemory", "1");
             Eventually.isTrue(
                     "the replica has evicted them",
-                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Whole(0)));
+                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(0)));
             cluster.send(3, "CONFIG", "SET", "maxmemory", "0");
 
             commands.execute("cluster", "check", servers.getFirst().hostAndPort());
@@ -350,7 +350,7 @@ class ProofOfResultTest {
                     .as(commands.said())
                     .isZero();
 
-            assertThat(cluster.send(1, "ZCARD", TAGS.getFirst())).isEqualTo(new NodeReply.Whole(600));
+            assertThat(cluster.send(1, "ZCARD", TAGS.getFirst())).isEqualTo(new NodeReply.Int(600));
         }
     }
 

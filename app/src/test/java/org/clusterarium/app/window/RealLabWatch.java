@@ -52,7 +52,7 @@ final class RealLabWatch implements AutoCloseable {
         ReplicationAssembler lens = new ReplicationAssembler();
         session = new ClusterSession(
                 new ClusterSession.Identity("real", DeploymentKind.REMOTE, Optional.of(lab), lab.timeline()),
-                gateway.watcher(),
+                gateway.forPolling(),
                 new PollPlan(
                         lab::seeds,
                         PollRhythm.LAB,

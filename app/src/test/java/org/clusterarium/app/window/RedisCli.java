@@ -17,7 +17,7 @@ record RedisCli(int exit, String output) {
     private static final Pattern COLOURS = Pattern.compile("\u001B\\[[0-9;]*m");
     private static final Pattern OPEN =
             Pattern.compile("Node (\\S+) has slots in (migrating|importing) state ([0-9,]+)");
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final int QUESTIONS = 100;
 
     static RedisCli run(String... arguments) {
@@ -41,7 +41,7 @@ record RedisCli(int exit, String output) {
                 // it asked nothing
             }
             process.onExit()
-                    .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .exceptionally(late -> process.destroyForcibly());
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new RedisCli(process.waitFor(), COLOURS.matcher(output).replaceAll(""));

@@ -57,11 +57,11 @@ class ReshardCommandTest {
             String target = cluster.server(2).address().hostAndPort();
             assertThat(reshard(commands, seed, target, slot)).isEqualTo(1);
             assertThat(commands.err()).contains(key, "longer than the node timeout", "--big-keys");
-            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Whole(1));
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
 
             String[] asked = {"cluster", "reshard", seed, "--to", target, "--slot-ranges", slot, "--yes", "--big-keys"};
             assertThat(commands.execute(asked)).as(commands.said()).isZero();
-            assertThat(cluster.send(2, "STRLEN", key)).isEqualTo(new NodeReply.Whole(160_000_000));
+            assertThat(cluster.send(2, "STRLEN", key)).isEqualTo(new NodeReply.Int(160_000_000));
 
             cluster.send(1, "CONFIG", "SET", "maxmemory", "20mb", "maxmemory-policy", "allkeys-lru");
             String cache = cluster.server(1).address().hostAndPort();

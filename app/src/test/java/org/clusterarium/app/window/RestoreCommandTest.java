@@ -51,14 +51,14 @@ class RestoreCommandTest {
         String[] arguments = Stream.of(words).skip(1).toArray(String[]::new);
         return IntStream.range(0, cluster.addresses().size())
                 .mapToObj(server -> cluster.send(server, words[0], arguments))
-                .filter(reply -> !(reply instanceof NodeReply.Failure failure
+                .filter(reply -> !(reply instanceof NodeReply.Error failure
                         && failure.code().equals("MOVED")))
                 .findFirst()
                 .orElseThrow();
     }
 
     private static void must(RealCluster cluster, String... words) {
-        assertThat(send(cluster, words)).as(String.join(" ", words)).isNotInstanceOf(NodeReply.Failure.class);
+        assertThat(send(cluster, words)).as(String.join(" ", words)).isNotInstanceOf(NodeReply.Error.class);
     }
 
     private static String[] many(String... first) {
@@ -148,7 +148,7 @@ class RestoreCommandTest {
         must(source, "SET", "gone", "early", "PX", "3000");
         assertThat(backUp(source)).as(commands.said()).isZero();
         Eventually.isTrue(
-                "a key has expired", () -> send(source, "EXISTS", "gone").equals(new NodeReply.Whole(0)));
+                "a key has expired", () -> send(source, "EXISTS", "gone").equals(new NodeReply.Int(0)));
 
         assertThat(restore(target, "--dry-run")).as(commands.said()).isZero();
         assertThat(keys(target)).isEmpty();
@@ -194,7 +194,7 @@ class RestoreCommandTest {
 
             assertComesBack(source, target);
 
-            assertThat(send(target, "ARNEXT", "seats")).isEqualTo(new NodeReply.Whole(4));
+            assertThat(send(target, "ARNEXT", "seats")).isEqualTo(new NodeReply.Int(4));
         }
     }
 

@@ -56,7 +56,7 @@ class ReturningReplicaTest {
     }
 
     private static long keys(RealCluster cluster, int server) {
-        return cluster.send(server, "DBSIZE") instanceof NodeReply.Whole keys ? keys.value() : 0;
+        return cluster.send(server, "DBSIZE") instanceof NodeReply.Int keys ? keys.value() : 0;
     }
 
     private static String nodes(RealCluster cluster, int server) {

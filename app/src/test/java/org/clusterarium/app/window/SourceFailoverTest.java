@@ -31,7 +31,7 @@ class SourceFailoverTest {
             cluster.send(0, "SET", "left" + TAG, "value");
             Eventually.isTrue(
                     () -> "the replica has both",
-                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Whole(2)));
+                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(2)));
             cluster.send(1, "CLUSTER", "SETSLOT", slot, "IMPORTING", source);
             cluster.send(0, "CLUSTER", "SETSLOT", slot, "MIGRATING", target);
             NodeAddress there = cluster.addresses().get(1);

@@ -25,7 +25,7 @@ class ThrottleCommandTest {
     private static final int KEYS = 150;
     private static final int KEYS_PER_SECOND = 100;
     /** What may leave at once: a twentieth of a second's worth. SCAN gives whole buckets, of which the last ones may be larger. */
-    private static final double LEAST_SECONDS = (KEYS - KEYS_PER_SECOND / 5.0) / KEYS_PER_SECOND;
+    private static final double MIN_SECONDS = (KEYS - KEYS_PER_SECOND / 5.0) / KEYS_PER_SECOND;
 
     @TempDir
     private Path folder;
@@ -47,7 +47,7 @@ class ThrottleCommandTest {
             String other = cluster.server(1 - owner).address().hostAndPort();
             String[] reshard = {"cluster", "reshard", seed, "--to", other, "--slots", "8192", "--yes", "--json"};
             assertLasts(commands, reshard);
-            assertThat(((NodeReply.Whole) cluster.send(1 - owner, "DBSIZE")).value())
+            assertThat(((NodeReply.Int) cluster.send(1 - owner, "DBSIZE")).value())
                     .isEqualTo(KEYS);
         }
     }
@@ -72,6 +72,6 @@ class ThrottleCommandTest {
         assertThat(commands.execute(throttled)).as(commands.said()).isZero();
         JsonNode end = new ObjectMapper().readTree(commands.out());
         assertThat(end.path("keys").asInt()).isEqualTo(KEYS);
-        assertThat(end.path("seconds").asDouble()).isGreaterThan(LEAST_SECONDS);
+        assertThat(end.path("seconds").asDouble()).isGreaterThan(MIN_SECONDS);
     }
 }

@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.config.DirectiveTypes.Words;
 final class AcceptedDirectives {
     static final String OUTPUT_LIMITS = "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60";
 
-    private static final int MOST_WORDS = 64;
+    private static final int MAX_WORDS = 64;
 
     private AcceptedDirectives() {}
 
@@ -105,6 +105,6 @@ final class AcceptedDirectives {
     }
 
     private static void words(DirectiveRegister register, String name, String value) {
-        register.add(new Directive<>(name, value, new Words(MOST_WORDS)));
+        register.add(new Directive<>(name, value, new Words(MAX_WORDS)));
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads redis.conf texts (loadServerConfigFromString, config.c). */
 public final class ConfigFile {
-    private static final int MOST_INCLUDES = 16;
+    private static final int MAX_INCLUDES = 16;
     private static final String VERSION = "7.0.15";
 
     /** Gives the text of an included file. */
@@ -83,7 +83,7 @@ public final class ConfigFile {
     }
 
     private void include(String path) throws ConfigException {
-        String text = depth < MOST_INCLUDES ? includes.read(path) : null;
+        String text = depth < MAX_INCLUDES ? includes.read(path) : null;
         if (text == null) {
             throw new ConfigException("Can't open config file '" + path + "'");
         }

@@ -11,7 +11,7 @@ import org.clusterarium.embeddednode.config.SpecialTypes.SavePoints;
  * node runs.
  */
 public final class Directives {
-    private static final long MOST_INT = Integer.MAX_VALUE;
+    private static final long MAX_INT = Integer.MAX_VALUE;
     private static final DirectiveRegister ALL = new DirectiveRegister();
 
     public static final Directive<Long> PORT =
@@ -19,13 +19,13 @@ public final class Directives {
     public static final Directive<String> BIND = ALL.add(new Directive<>("bind", "127.0.0.1", new Words(16)).fixed());
     public static final Directive<String> BIND_SOURCE_ADDR = ALL.text("bind-source-addr", "");
     public static final Directive<Long> TCP_BACKLOG =
-            ALL.number("tcp-backlog", 511, 0, MOST_INT).fixed();
-    public static final Directive<Long> TIMEOUT = ALL.number("timeout", 0, 0, MOST_INT);
-    public static final Directive<Long> TCP_KEEPALIVE = ALL.number("tcp-keepalive", 300, 0, MOST_INT);
+            ALL.number("tcp-backlog", 511, 0, MAX_INT).fixed();
+    public static final Directive<Long> TIMEOUT = ALL.number("timeout", 0, 0, MAX_INT);
+    public static final Directive<Long> TCP_KEEPALIVE = ALL.number("tcp-keepalive", 300, 0, MAX_INT);
     /** Only shown by INFO: timers run ten times per second. */
-    public static final Directive<Long> HZ = ALL.number("hz", 10, 0, MOST_INT);
+    public static final Directive<Long> HZ = ALL.number("hz", 10, 0, MAX_INT);
 
-    public static final Directive<Long> MAXCLIENTS = ALL.number("maxclients", 10000, 1, MOST_INT);
+    public static final Directive<Long> MAXCLIENTS = ALL.number("maxclients", 10000, 1, MAX_INT);
     public static final Directive<Long> CLIENT_QUERY_BUFFER_LIMIT =
             ALL.size("client-query-buffer-limit", 1073741824, 1024 * 1024, Long.MAX_VALUE);
     public static final Directive<Long> PROTO_MAX_BULK_LEN =
@@ -38,7 +38,7 @@ public final class Directives {
     public static final Directive<Long> SLOWLOG_LOG_SLOWER_THAN =
             ALL.number("slowlog-log-slower-than", 10000, -1, Long.MAX_VALUE);
 
-    public static final Directive<Long> SLOWLOG_MAX_LEN = ALL.number("slowlog-max-len", 128, 0, MOST_INT);
+    public static final Directive<Long> SLOWLOG_MAX_LEN = ALL.number("slowlog-max-len", 128, 0, MAX_INT);
     /** Bytes of memory above which keys are evicted, or commands that may need more are refused; 0: never. */
     public static final Directive<Long> MAXMEMORY = ALL.size("maxmemory", 0, 0, Long.MAX_VALUE);
 
@@ -50,7 +50,7 @@ public final class Directives {
             ALL.word("loglevel", "notice", "debug", "verbose", "notice", "warning");
     public static final Directive<String> DIR = ALL.text("dir", ".").fixed();
     public static final Directive<Long> DATABASES =
-            ALL.number("databases", 16, 1, MOST_INT).fixed();
+            ALL.number("databases", 16, 1, MAX_INT).fixed();
     public static final Directive<Boolean> PROTECTED_MODE = ALL.yesNo("protected-mode", true);
     public static final Directive<String> ENABLE_DEBUG_COMMAND =
             ALL.word("enable-debug-command", "no", "no", "yes", "local").fixed();
@@ -78,19 +78,19 @@ public final class Directives {
     public static final Directive<Boolean> REPLICA_SERVE_STALE_DATA =
             ALL.yesNo("replica-serve-stale-data", true, "slave-serve-stale-data");
     public static final Directive<Long> REPLICA_PRIORITY =
-            ALL.number("replica-priority", 100, 0, MOST_INT, "slave-priority");
+            ALL.number("replica-priority", 100, 0, MAX_INT, "slave-priority");
     public static final Directive<Long> REPL_PING_REPLICA_PERIOD =
-            ALL.number("repl-ping-replica-period", 10, 1, MOST_INT, "repl-ping-slave-period");
-    public static final Directive<Long> REPL_TIMEOUT = ALL.number("repl-timeout", 60, 1, MOST_INT);
-    public static final Directive<Long> REPL_BACKLOG_SIZE = ALL.size("repl-backlog-size", 1048576, 1, MOST_INT);
+            ALL.number("repl-ping-replica-period", 10, 1, MAX_INT, "repl-ping-slave-period");
+    public static final Directive<Long> REPL_TIMEOUT = ALL.number("repl-timeout", 60, 1, MAX_INT);
+    public static final Directive<Long> REPL_BACKLOG_SIZE = ALL.size("repl-backlog-size", 1048576, 1, MAX_INT);
     public static final Directive<Long> REPL_BACKLOG_TTL = ALL.number("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE);
     public static final Directive<Boolean> REPL_DISKLESS_SYNC = ALL.yesNo("repl-diskless-sync", true);
     public static final Directive<Long> REPL_DISKLESS_SYNC_DELAY =
-            ALL.number("repl-diskless-sync-delay", 5, 0, MOST_INT);
+            ALL.number("repl-diskless-sync-delay", 5, 0, MAX_INT);
     public static final Directive<Long> MIN_REPLICAS_TO_WRITE =
-            ALL.number("min-replicas-to-write", 0, 0, MOST_INT, "min-slaves-to-write");
+            ALL.number("min-replicas-to-write", 0, 0, MAX_INT, "min-slaves-to-write");
     public static final Directive<Long> MIN_REPLICAS_MAX_LAG =
-            ALL.number("min-replicas-max-lag", 10, 0, MOST_INT, "min-slaves-max-lag");
+            ALL.number("min-replicas-max-lag", 10, 0, MAX_INT, "min-slaves-max-lag");
     public static final Directive<Boolean> APPENDONLY = ALL.yesNo("appendonly", false);
     public static final Directive<String> APPENDFILENAME =
             ALL.add(new Directive<>("appendfilename", "appendonly.aof", new FileName("appendfilename")).fixed());
@@ -100,7 +100,7 @@ public final class Directives {
     public static final Directive<Boolean> AOF_LOAD_TRUNCATED = ALL.yesNo("aof-load-truncated", true);
     /** Percent by which the AOF must have grown since it was rewritten to be rewritten by itself; 0: never. */
     public static final Directive<Long> AUTO_AOF_REWRITE_PERCENTAGE =
-            ALL.number("auto-aof-rewrite-percentage", 100, 0, MOST_INT);
+            ALL.number("auto-aof-rewrite-percentage", 100, 0, MAX_INT);
     /** Bytes that an AOF must have to be rewritten by itself. */
     public static final Directive<Long> AUTO_AOF_REWRITE_MIN_SIZE =
             ALL.size("auto-aof-rewrite-min-size", 67108864, 0, Long.MAX_VALUE);
@@ -115,7 +115,7 @@ public final class Directives {
     public static final Directive<String> SAVE =
             ALL.add(new Directive<>("save", "3600 1 300 100 60 10000", new SavePoints()));
 
-    public static final Directive<Long> SHUTDOWN_TIMEOUT = ALL.number("shutdown-timeout", 10, 0, MOST_INT);
+    public static final Directive<Long> SHUTDOWN_TIMEOUT = ALL.number("shutdown-timeout", 10, 0, MAX_INT);
     /** Milliseconds after which a running script lets other clients in, to answer BUSY; 0 for never. */
     public static final Directive<Long> BUSY_REPLY_THRESHOLD =
             ALL.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE, "lua-time-limit");
@@ -145,9 +145,9 @@ public final class Directives {
             "allkeys-random",
             "noeviction");
     /** Minutes; 0 for never. */
-    public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MOST_INT);
+    public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MAX_INT);
 
-    public static final Directive<Long> LFU_LOG_FACTOR = ALL.number("lfu-log-factor", 10, 0, MOST_INT);
+    public static final Directive<Long> LFU_LOG_FACTOR = ALL.number("lfu-log-factor", 10, 0, MAX_INT);
     /** Not of redis-server: bytes that one script or library may use. Clients cannot raise it, because nodes share a process. */
     public static final Directive<Long> CLUSTERARIUM_SCRIPT_MEMORY = ALL.size(
                     "clusterarium-script-memory", 64L << 20, 1L << 20, 1L << 30)
@@ -176,11 +176,11 @@ public final class Directives {
     public static final Directive<Boolean> CLUSTER_ALLOW_REPLICA_MIGRATION =
             ALL.yesNo("cluster-allow-replica-migration", true);
     public static final Directive<Long> CLUSTER_REPLICA_VALIDITY_FACTOR =
-            ALL.number("cluster-replica-validity-factor", 10, 0, MOST_INT, "cluster-slave-validity-factor");
+            ALL.number("cluster-replica-validity-factor", 10, 0, MAX_INT, "cluster-slave-validity-factor");
     public static final Directive<Boolean> CLUSTER_REPLICA_NO_FAILOVER =
             ALL.yesNo("cluster-replica-no-failover", false, "cluster-slave-no-failover");
     public static final Directive<Long> CLUSTER_MIGRATION_BARRIER =
-            ALL.number("cluster-migration-barrier", 1, 0, MOST_INT);
+            ALL.number("cluster-migration-barrier", 1, 0, MAX_INT);
     public static final Directive<String> CLUSTER_ANNOUNCE_IP = ALL.text("cluster-announce-ip", "");
     public static final Directive<String> CLUSTER_ANNOUNCE_HOSTNAME = ALL.text("cluster-announce-hostname", "");
     public static final Directive<String> CLUSTER_ANNOUNCE_HUMAN_NODENAME =
@@ -194,7 +194,7 @@ public final class Directives {
     public static final Directive<Boolean> CLUSTER_SLOT_STATS_ENABLED = ALL.yesNo("cluster-slot-stats-enabled", false);
     /** How many migrations of slots CLUSTER GETSLOTMIGRATIONS remembers (Valkey 9). */
     public static final Directive<Long> CLUSTER_SLOT_MIGRATION_LOG_MAX_LEN =
-            ALL.number("cluster-slot-migration-log-max-len", 1000, 0, MOST_INT);
+            ALL.number("cluster-slot-migration-log-max-len", 1000, 0, MAX_INT);
 
     public static final Directive<Long> CLUSTER_LINK_SENDBUF_LIMIT =
             ALL.size("cluster-link-sendbuf-limit", 0, 0, Long.MAX_VALUE);

@@ -39,7 +39,7 @@ final class SpecialTypes {
 
     /** The master to follow: {@code host port}, or {@code no one}. */
     static final class MasterAddress extends DirectiveType<String> {
-        private static final int MOST_PORT = 65535;
+        private static final int MAX_PORT = 65535;
 
         @Override
         String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
@@ -50,7 +50,7 @@ final class SpecialTypes {
                 return "";
             }
             String port = arguments.get(1);
-            if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > MOST_PORT) {
+            if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
                 throw new ConfigException("Invalid master port");
             }
             return arguments.get(0) + " " + port;

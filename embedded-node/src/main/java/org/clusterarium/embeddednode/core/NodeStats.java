@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** Counters of INFO stats that belong to no other part; set to zero by CONFIG RESETSTAT. */
 public final class NodeStats {
     private static final int SAMPLES = 16;
-    private static final int MOST_CODES = 128;
+    private static final int MAX_CODES = 128;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
     /** What is counted. Those that INFO shows as they are have the name of their field. */
@@ -95,7 +95,7 @@ public final class NodeStats {
     /** An error reply with that code, e.g. {@code WRONGTYPE}. */
     public void error(String code) {
         add(Count.TOTAL_ERROR_REPLIES, 1);
-        if (errorsByCode.size() < MOST_CODES || errorsByCode.containsKey(code)) {
+        if (errorsByCode.size() < MAX_CODES || errorsByCode.containsKey(code)) {
             errorsByCode.merge(code, 1L, Long::sum);
         }
     }

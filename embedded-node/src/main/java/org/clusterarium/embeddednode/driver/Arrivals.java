@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Arrivals extends ChannelDuplexHandler {
     private static final long LOOK_AGAIN_NANOS = 10_000_000;
     /** So much waits here; the rest waits at the sender, as if its window were full. */
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     private final NodeNetwork network;
     private final Deque<Arrival> waiting = new ArrayDeque<>();
@@ -84,7 +84,7 @@ final class Arrivals extends ChannelDuplexHandler {
         ByteBuf kept = Unpooled.copiedBuffer(bytes);
         bytes.release();
         keep(context, () -> context.fireChannelRead(kept), kept.readableBytes(), delay);
-        context.channel().config().setAutoRead(waitingBytes < MOST_BYTES);
+        context.channel().config().setAutoRead(waitingBytes < MAX_BYTES);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.core.LogLevel;
 /** The sockets of clients. */
 final class ClientConnections {
     /** Redis-server's default hard limit for replicas; a client that already waits for more and gets another reply is closed. */
-    private static final long MOST_PENDING_OUTPUT = 256L * 1024 * 1024;
+    private static final long MAX_PENDING_OUTPUT = 256L * 1024 * 1024;
 
     private final Map<Long, ClientConnection> connections = new LinkedHashMap<>();
     private final NodeDriver driver;
@@ -47,7 +47,7 @@ final class ClientConnections {
         }
         ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
         long pending = output == null ? 0 : output.totalPendingWriteBytes();
-        if (pending > MOST_PENDING_OUTPUT || connection.isSlowerThanAllowed(pending)) {
+        if (pending > MAX_PENDING_OUTPUT || connection.isSlowerThanAllowed(pending)) {
             driver.log(
                     LogLevel.WARNING,
                     "Client " + Sockets.text(channel.remoteAddress())

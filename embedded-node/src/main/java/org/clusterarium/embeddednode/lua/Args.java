@@ -8,7 +8,7 @@ import org.luaj.vm2.LuaValue;
 /** The arguments of a {@link Builtin}, counted from 1, with the checks and error texts of Lua 5.1 (lauxlib.c). */
 final class Args {
     /** Most values that a function of the libraries returns (LUAI_MAXCSTACK). */
-    static final int MOST_RESULTS = 8000;
+    static final int MAX_RESULTS = 8000;
 
     final Interpreter lua;
     private final String name;

@@ -133,7 +133,7 @@ final class BaseLibrary {
         Table table = args.table(1);
         int first = args.integer(2, 1);
         long count = Math.max(0, (long) args.integer(3, table.border()) - first + 1);
-        if (count + args.count() > Args.MOST_RESULTS) {
+        if (count + args.count() > Args.MAX_RESULTS) {
             throw args.error("too many results to unpack");
         }
         args.lua.meter.work(count);

@@ -17,10 +17,10 @@ import org.luaj.vm2.Varargs;
  */
 final class Interpreter {
     /** LUAI_MAXCALLS. */
-    private static final int MOST_FRAMES = 20_000;
+    private static final int MAX_FRAMES = 20_000;
 
     /** Half of LUAI_MAXCCALLS: a command of the innermost call must still find room on a stack of 1 MB. */
-    private static final int MOST_NESTING = 100;
+    private static final int MAX_NESTING = 100;
 
     private static final int CLOSURE_BYTES = 64;
 
@@ -120,7 +120,7 @@ final class Interpreter {
 
     /** Java code begins to wait for Lua code. */
     void nest() {
-        if (nesting >= MOST_NESTING) {
+        if (nesting >= MAX_NESTING) {
             throw raise(Values.string("C stack overflow"));
         }
         nesting++;
@@ -128,7 +128,7 @@ final class Interpreter {
 
     void enter(Closure closure, LuaValue[] args, @Nullable Frame caller, boolean returnsToJava) {
         Frame entered = new Frame(closure, args, caller, returnsToJava);
-        if (entered.depth > MOST_FRAMES) {
+        if (entered.depth > MAX_FRAMES) {
             throw error("stack overflow");
         }
         frame = entered;

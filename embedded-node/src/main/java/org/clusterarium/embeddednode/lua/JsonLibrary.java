@@ -13,9 +13,9 @@ final class JsonLibrary {
     static final LuaValue NULL = new Numbered(0, LuaValue.TUSERDATA) {};
 
     /** The default of both depths, 1,000 in Redis. A higher setting does not count: Java's stack must suffice. */
-    private static final int MOST_DEPTH = 200;
+    private static final int MAX_DEPTH = 200;
 
-    private static final int MOST_DIGITS = 14;
+    private static final int MAX_DIGITS = 14;
 
     /** A setting; switches are 0 or 1. */
     private static final class Setting {
@@ -50,9 +50,9 @@ final class JsonLibrary {
     private final Setting convertsSparse = new Setting(0);
     private final Setting sparseRatio = new Setting(2);
     private final Setting sparseSafe = new Setting(10);
-    private final Setting encodeDepth = new Setting(MOST_DEPTH);
-    private final Setting decodeDepth = new Setting(MOST_DEPTH);
-    private final Setting digits = new Setting(MOST_DIGITS);
+    private final Setting encodeDepth = new Setting(MAX_DEPTH);
+    private final Setting decodeDepth = new Setting(MAX_DEPTH);
+    private final Setting digits = new Setting(MAX_DIGITS);
     private final Setting keepsBuffer = new Setting(1);
     private final Setting encodesInvalid = new Setting(0);
     private final Setting decodesInvalid = new Setting(1);
@@ -68,11 +68,11 @@ final class JsonLibrary {
                 .with(
                         "decode",
                         args -> new JsonDecoder(
-                                        args, Math.min(decodeDepth.value, MOST_DEPTH), decodesInvalid.value == 1)
+                                        args, Math.min(decodeDepth.value, MAX_DEPTH), decodesInvalid.value == 1)
                                 .decode())
                 .with("encode_max_depth", args -> encodeDepth.number(args, 1, 1, most))
                 .with("decode_max_depth", args -> decodeDepth.number(args, 1, 1, most))
-                .with("encode_number_precision", args -> digits.number(args, 1, 1, MOST_DIGITS))
+                .with("encode_number_precision", args -> digits.number(args, 1, 1, MAX_DIGITS))
                 .with("encode_keep_buffer", args -> keepsBuffer.choice(args, "off", "on"))
                 .with("encode_invalid_numbers", args -> encodesInvalid.choice(args, "off", "on", "null"))
                 .with("decode_invalid_numbers", args -> decodesInvalid.choice(args, "off", "on"))
@@ -117,7 +117,7 @@ final class JsonLibrary {
     }
 
     private void writeTable(Args args, Text out, Table table, int depth) {
-        if (depth > Math.min(encodeDepth.value, MOST_DEPTH)) {
+        if (depth > Math.min(encodeDepth.value, MAX_DEPTH)) {
             throw args.error("Cannot serialise, excessive nesting (" + depth + ")");
         }
         int length = arrayLength(args, TableShape.of(table));

@@ -10,9 +10,9 @@ import org.luaj.vm2.Varargs;
 /** The library {@code cmsgpack}. An instance reads one string. */
 final class MessagePack {
     /** Deeper tables are written as nil, which also ends cycles. */
-    private static final int MOST_WRITTEN_DEPTH = 16;
+    private static final int MAX_WRITTEN_DEPTH = 16;
 
-    private static final int MOST_READ_DEPTH = 200;
+    private static final int MAX_READ_DEPTH = 200;
 
     private final Args args;
     private final LuaString data;
@@ -51,7 +51,7 @@ final class MessagePack {
             out.add(string);
         } else if (value instanceof LuaNumber) {
             writeNumber(out, value.todouble());
-        } else if (value instanceof Table table && depth < MOST_WRITTEN_DEPTH) {
+        } else if (value instanceof Table table && depth < MAX_WRITTEN_DEPTH) {
             writeTable(out, table, depth + 1);
         } else {
             out.add(!value.isboolean() ? 0xc0 : value.toboolean() ? 0xc3 : 0xc2);
@@ -118,7 +118,7 @@ final class MessagePack {
     private LuaValue[] read(int most) {
         List<LuaValue> values = new ArrayList<>();
         while (at < data.m_length && values.size() < most) {
-            if (values.size() >= Args.MOST_RESULTS) {
+            if (values.size() >= Args.MAX_RESULTS) {
                 throw args.error(
                         "stack overflow (too many return values at once; use unpack_one or unpack_limit instead.)");
             }
@@ -128,7 +128,7 @@ final class MessagePack {
     }
 
     private LuaValue value(int depth) {
-        if (depth > MOST_READ_DEPTH) {
+        if (depth > MAX_READ_DEPTH) {
             throw args.error("stack overflow (in function mp_decode_to_lua_type)");
         }
         int type = (int) number(1);

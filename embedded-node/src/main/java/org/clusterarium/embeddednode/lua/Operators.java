@@ -13,7 +13,7 @@ final class Operators {
     static final String READ_ONLY = "Attempt to modify a readonly table";
 
     /** MAXTAGLOOP. */
-    private static final int MOST_HANDLERS = 100;
+    private static final int MAX_HANDLERS = 100;
 
     private final Interpreter lua;
 
@@ -50,7 +50,7 @@ final class Operators {
 
     LuaValue get(LuaValue container, LuaValue key, int place) {
         LuaValue current = container;
-        for (int i = 0; i < MOST_HANDLERS; i++) {
+        for (int i = 0; i < MAX_HANDLERS; i++) {
             if (current instanceof Table table) {
                 LuaValue found = table.rawget(key);
                 if (!found.isnil() || table.metatable == null) {
@@ -72,7 +72,7 @@ final class Operators {
 
     void set(LuaValue container, LuaValue key, LuaValue value, int place) {
         LuaValue current = container;
-        for (int i = 0; i < MOST_HANDLERS; i++) {
+        for (int i = 0; i < MAX_HANDLERS; i++) {
             LuaValue handler = metamethod(current, LuaValue.NEWINDEX);
             if (current instanceof Table table) {
                 if (table.readOnly) {

@@ -5,16 +5,16 @@ import org.luaj.vm2.LuaValue;
 
 /** Matches a pattern of Lua 5.1 against one string. Backtracking counts as steps, so SCRIPT KILL ends it. Indexes count from 0; -1 is for no match. */
 final class PatternMatch {
-    private static final int MOST_CAPTURES = 32;
-    private static final int MOST_DEPTH = 200;
+    private static final int MAX_CAPTURES = 32;
+    private static final int MAX_DEPTH = 200;
     private static final int UNFINISHED = -1;
     private static final int POSITION = -2;
 
     private final Args args;
     private final LuaString subject;
     private final LuaString pattern;
-    private final int[] starts = new int[MOST_CAPTURES];
-    private final int[] lengths = new int[MOST_CAPTURES];
+    private final int[] starts = new int[MAX_CAPTURES];
+    private final int[] lengths = new int[MAX_CAPTURES];
     private int count;
     private int depth;
 
@@ -59,7 +59,7 @@ final class PatternMatch {
     }
 
     private int match(int s, int p) {
-        if (++depth > MOST_DEPTH) {
+        if (++depth > MAX_DEPTH) {
             throw args.error("pattern too complex");
         }
         int end = matchItems(s, p);
@@ -122,7 +122,7 @@ final class PatternMatch {
     }
 
     private int open(int s, int p, int kind) {
-        if (count == MOST_CAPTURES) {
+        if (count == MAX_CAPTURES) {
             throw args.error("too many captures");
         }
         starts[count] = s;

@@ -12,12 +12,12 @@ import org.luaj.vm2.LuaValue;
  * @param protocol the version of RESP that the script chose for its own calls
  */
 record Results(Meter meter, ReplyWriter reply, int protocol) {
-    private static final int MOST_DEPTH = 200;
+    private static final int MAX_DEPTH = 200;
     private static final int HEAD_BYTES = 16;
 
     void write(LuaValue value, int depth) {
         meter.allocate(HEAD_BYTES);
-        if (depth > MOST_DEPTH) {
+        if (depth > MAX_DEPTH) {
             reply.error("ERR reached lua stack limit");
         } else if (value instanceof LuaString string) {
             meter.allocate(string.m_length);

@@ -51,7 +51,7 @@ final class StringLibrary {
         long given = absolute(args.whole(2, 1), string);
         long first = Math.max(1, given);
         long count = Math.min(string.m_length, absolute(args.whole(3, given), string)) - first + 1;
-        if (count > Args.MOST_RESULTS) {
+        if (count > Args.MAX_RESULTS) {
             throw args.error("stack overflow (string slice too long)");
         }
         LuaValue[] codes = new LuaValue[(int) Math.max(0, count)];

@@ -9,7 +9,7 @@ import org.luaj.vm2.Varargs;
 
 /** The library {@code struct}, with the sizes of a 64-bit, little-endian machine. An instance walks through one format. */
 final class StructLibrary {
-    private static final int MOST_INTEGER_BYTES = 32;
+    private static final int MAX_INTEGER_BYTES = 32;
 
     private final Args args;
     private final String format;
@@ -80,8 +80,8 @@ final class StructLibrary {
             case 's' -> 0;
             default -> throw args.bad(1, "invalid format option '" + option + "'");
         };
-        if (option != 'c' && bytes > MOST_INTEGER_BYTES) {
-            throw args.error("integral size " + bytes + " is larger than limit of " + MOST_INTEGER_BYTES);
+        if (option != 'c' && bytes > MAX_INTEGER_BYTES) {
+            throw args.error("integral size " + bytes + " is larger than limit of " + MAX_INTEGER_BYTES);
         }
         return bytes;
     }
@@ -145,7 +145,7 @@ final class StructLibrary {
                 size = previousAsSize(values);
             }
             args.check(size >= 0 && position <= data.m_length - (long) size, 2, "data string too short");
-            if (values.size() >= Args.MOST_RESULTS) {
+            if (values.size() >= Args.MAX_RESULTS) {
                 throw args.error("stack overflow (too many results)");
             } else if (option != 'x') {
                 values.add(value(data, (int) position));

@@ -15,7 +15,7 @@ public final class DoubleText {
     private static final MathContext ONE_LESS = new MathContext(DIGITS - 1, RoundingMode.HALF_EVEN);
     private static final double PLAIN_INTEGERS = 1e17;
     private static final double FULL_INTEGERS = 0x1p62;
-    private static final int MOST_ZEROS = 7;
+    private static final int MAX_ZEROS = 7;
     private static final int SMALLEST_PLAIN_EXPONENT = -4;
     private static final int EXACT_DIGITS = 15;
     private static final int LONGEST = 4096;
@@ -63,8 +63,8 @@ public final class DoubleText {
         }
         int exponent = number.precision() - number.scale() - 1;
         boolean plain = number.scale() <= 0
-                ? exponent < number.precision() + MOST_ZEROS
-                : number.scale() < MOST_ZEROS || Math.abs(exponent) < -SMALLEST_PLAIN_EXPONENT;
+                ? exponent < number.precision() + MAX_ZEROS
+                : number.scale() < MAX_ZEROS || Math.abs(exponent) < -SMALLEST_PLAIN_EXPONENT;
         return plain ? number.toPlainString() : scientific(number, exponent, "");
     }
 

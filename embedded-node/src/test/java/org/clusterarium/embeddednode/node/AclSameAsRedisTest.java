@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class AclSameAsRedisTest {
     private static final int USERS = 400;
-    private static final int MOST_RULES = 12;
-    private static final int MOST_FILLERS = 8;
+    private static final int MAX_RULES = 12;
+    private static final int MAX_FILLERS = 8;
     private static final Pattern COMMANDS = Pattern.compile("[-+]@all[^()$,\\]]*");
 
     private static final List<String> RULES = List.of(
@@ -121,7 +121,7 @@ class AclSameAsRedisTest {
 
     private static String[] setUser(NodeRandom random) {
         List<String> words = new ArrayList<>(List.of("ACL", "SETUSER", "u"));
-        for (int left = random.nextInt(MOST_RULES); left >= 0; left--) {
+        for (int left = random.nextInt(MAX_RULES); left >= 0; left--) {
             words.add(RULES.get(random.nextInt(RULES.size())));
         }
         return words.toArray(new String[0]);
@@ -188,7 +188,7 @@ class AclSameAsRedisTest {
     private static List<String> callsWithFillers(TestNode node) {
         List<String> calls = new ArrayList<>();
         for (String name : elements(node.reply("COMMAND", "LIST", "FILTERBY", "PATTERN", "*"))) {
-            for (int fillers = 0; fillers < MOST_FILLERS; fillers++) {
+            for (int fillers = 0; fillers < MAX_FILLERS; fillers++) {
                 calls.add(name.substring(1).replace('|', ' ') + " 1".repeat(fillers));
             }
         }

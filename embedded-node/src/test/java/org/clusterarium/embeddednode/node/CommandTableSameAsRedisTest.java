@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the command table tells about itself is what redis-server 7.0 tells, for every command and sub-command that is offered. */
 class CommandTableSameAsRedisTest {
-    private static final int MOST_ARGUMENTS = 8;
+    private static final int MAX_ARGUMENTS = 8;
 
     /** Deliberate differences, as name and what is different here; DOCS also leaves out complexity, history and deprecation. */
     private static final Map<String, String> FLAGS_ADDED = Map.of(
@@ -230,7 +230,7 @@ class CommandTableSameAsRedisTest {
         TestNode node = node(true);
         List<String> calls = new ArrayList<>(CALLS);
         for (String name : offered(node)) {
-            for (int count = 0; count < MOST_ARGUMENTS; count++) {
+            for (int count = 0; count < MAX_ARGUMENTS; count++) {
                 calls.add(name.replace('|', ' ') + " 1".repeat(count));
             }
         }

@@ -29,7 +29,7 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
      * @param inMaintenance whether a user announced work, or an operation of this program is under way
      */
     public record Circumstances(boolean isUnsure, Set<String> acceptedKinds, boolean inMaintenance) {
-        public static final Circumstances USUAL = new Circumstances(false, Set.of(), false);
+        public static final Circumstances DEFAULT = new Circumstances(false, Set.of(), false);
 
         public Circumstances {
             acceptedKinds = Set.copyOf(acceptedKinds);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record ReplicaBuffer(long bytes, String text) {
     /** What servers begin with for a minute; with less, the limit may be what ends a copy. */
-    private static final long USUAL_BYTES = 64L << 20;
+    private static final long DEFAULT_BYTES = 64L << 20;
 
     private static final Pattern LIMITS =
             Pattern.compile("\\b(?:slave|replica) ([0-9]{1,18}) ([0-9]{1,18}) [0-9]{1,18}");
@@ -32,6 +32,6 @@ public record ReplicaBuffer(long bytes, String text) {
     }
 
     boolean isSmall() {
-        return bytes < USUAL_BYTES;
+        return bytes < DEFAULT_BYTES;
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
 public final class ReplicationCheck {
     /** The full syncs that are normal for each replica: one when it joins, and one after an interruption. */
-    private static final int USUAL_COPIES = 2;
+    private static final int NORMAL_COPIES = 2;
 
     private ReplicationCheck() {}
 
@@ -58,7 +58,7 @@ public final class ReplicationCheck {
                     findings.add(cutOff(replica.id(), master, observation, isCopying));
                 }
             } else if (masters != null
-                    && masters.replicationOffset() - own.replicationOffset() > NodeStatus.USUAL_LAG_BYTES) {
+                    && masters.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
                 findings.add(new Finding.ReplicaLags(
                         replica.id(), master, masters.replicationOffset() - own.replicationOffset()));
             }
@@ -76,7 +76,7 @@ public final class ReplicationCheck {
         NodeFacts masters = observation.factsOf(master);
         ServerFinding.CopyRepeats repeats = ServerFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
-        if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * USUAL_COPIES) {
+        if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_COPIES) {
             return repeats;
         }
         long received = observation.factsOf(replica).copies().receivedBytes();

@@ -45,7 +45,7 @@ public final class CommandTable {
         docs.fields().forEach((name, text) -> {
             described.put(name, text);
             described.putAll(text.fields()
-                    .getOrDefault("subcommands", new NodeReply.Nothing())
+                    .getOrDefault("subcommands", new NodeReply.Nil())
                     .fields());
         });
         List<NodeReply> all = new ArrayList<>();
@@ -54,11 +54,11 @@ public final class CommandTable {
         for (NodeReply command : all) {
             String name = command.items().getFirst().name().orElse("");
             Map<String, NodeReply> text =
-                    described.getOrDefault(name, new NodeReply.Nothing()).fields();
+                    described.getOrDefault(name, new NodeReply.Nil()).fields();
             CommandInfo info = CommandDescription.of(upper(name).replace('|', ' '), traits(command), text);
             commands.put(info.name(), info);
         }
-        return new CommandTable(commands, KeyPlaces.parse(new NodeReply.Sequence(all)));
+        return new CommandTable(commands, KeyPlaces.parse(new NodeReply.Array(all)));
     }
 
     private static void collect(NodeReply listed, List<NodeReply> all) {
@@ -130,7 +130,7 @@ public final class CommandTable {
 
     /** Reads a description of COMMAND DOCS. Arguments are written as in the documentation of Redis. */
     static final class CommandDescription {
-        private static final NodeReply NOTHING = new NodeReply.Nothing();
+        private static final NodeReply NOTHING = new NodeReply.Nil();
 
         private final List<String> options = new ArrayList<>();
 

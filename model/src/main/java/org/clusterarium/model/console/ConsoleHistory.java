@@ -7,7 +7,7 @@ import org.clusterarium.model.text.QuotedWords;
 
 /** Lines that were typed before, in memory only. A line with a password is never kept. */
 public final class ConsoleHistory {
-    private static final int MOST = 500;
+    private static final int MAX = 500;
 
     private final List<String> lines = new ArrayList<>();
     private int at;
@@ -19,7 +19,7 @@ public final class ConsoleHistory {
         if (!isAgain && SecretParameters.in(QuotedWords.of(line)).isEmpty()) {
             lines.add(line);
         }
-        if (lines.size() > MOST) {
+        if (lines.size() > MAX) {
             lines.removeFirst();
         }
         at = lines.size();

@@ -33,11 +33,11 @@ public final class ReplyText {
     private static String item(NodeReply reply, String indent) {
         return switch (reply) {
             case NodeReply.Text value -> '"' + PlainText.line(escaped(AnnouncedHost.hiddenIn(value.exact()))) + '"';
-            case NodeReply.Whole number -> "(integer) " + number.value();
-            case NodeReply.Nothing nothing -> "(nil)";
-            case NodeReply.Failure failure -> "(error) " + AnnouncedHost.hiddenIn(failure.message());
+            case NodeReply.Int number -> "(integer) " + number.value();
+            case NodeReply.Nil nothing -> "(nil)";
+            case NodeReply.Error failure -> "(error) " + AnnouncedHost.hiddenIn(failure.message());
             case NodeReply.Unreachable lost -> "(no answer) " + lost.reason();
-            case NodeReply.Sequence sequence -> list(sequence.items(), indent);
+            case NodeReply.Array sequence -> list(sequence.items(), indent);
         };
     }
 
@@ -70,12 +70,12 @@ public final class ReplyText {
 
         return switch (reply) {
             case NodeReply.Text value -> jsonText(AnnouncedHost.hiddenIn(value.exact()));
-            case NodeReply.Whole number -> Long.toString(number.value());
-            case NodeReply.Nothing nothing -> "null";
-            case NodeReply.Failure failure -> "{\"error\": " + jsonText(failure.message()) + "}";
+            case NodeReply.Int number -> Long.toString(number.value());
+            case NodeReply.Nil nothing -> "null";
+            case NodeReply.Error failure -> "{\"error\": " + jsonText(failure.message()) + "}";
             case NodeReply.Unreachable lost -> "{\"error\": " + jsonText(lost.reason()) + "}";
-            case NodeReply.Sequence sequence when sequence.items().isEmpty() -> "[]";
-            case NodeReply.Sequence sequence -> {
+            case NodeReply.Array sequence when sequence.items().isEmpty() -> "[]";
+            case NodeReply.Array sequence -> {
                 List<String> items = new ArrayList<>();
                 for (int i = 0; i < sequence.items().size(); i++) {
                     boolean isHidden = isHidden(sequence.items(), i);
@@ -92,7 +92,7 @@ public final class ReplyText {
 
     /** Whether an item of CLUSTER SLOTS or CLUSTER SHARDS is in the place of an address, and none that may be shown. */
     private static boolean isHidden(List<NodeReply> items, int at) {
-        boolean isHost = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Whole
+        boolean isHost = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Int
                 || at > 0
                         && items.get(at - 1)
                                 .text()

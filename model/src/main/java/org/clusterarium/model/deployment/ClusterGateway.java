@@ -70,14 +70,14 @@ public interface ClusterGateway extends AutoCloseable {
      * databases, and none has keys in one that it does not have.
      */
     static NodeReply unchosen(NodeCommand command, NodeReply refusal) {
-        boolean isMissing = refusal instanceof NodeReply.Failure said
+        boolean isMissing = refusal instanceof NodeReply.Error said
                 && (said.message().contains("DB index is out of range")
                         || said.message().contains("SELECT is not allowed in cluster mode"));
         return !isMissing
                 ? refusal
                 : switch (command.words()) {
-                    case "CLUSTER GETKEYSINSLOT" -> new NodeReply.Sequence(List.of());
-                    case "CLUSTER COUNTKEYSINSLOT" -> new NodeReply.Whole(0);
+                    case "CLUSTER GETKEYSINSLOT" -> new NodeReply.Array(List.of());
+                    case "CLUSTER COUNTKEYSINSLOT" -> new NodeReply.Int(0);
                     default -> refusal;
                 };
     }
@@ -86,7 +86,7 @@ public interface ClusterGateway extends AutoCloseable {
      * Asks over a connection of its own, for a question that the server may hold back together with all that comes after it. As with {@link #send}
      * otherwise.
      *
-     * @return {@link NodeReply.Nothing} if there is no answer within a second
+     * @return {@link NodeReply.Nil} if there is no answer within a second
      */
     default CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
         return send(node, question);

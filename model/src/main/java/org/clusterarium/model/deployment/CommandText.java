@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class CommandText {
     private static final String HIDDEN = ShellText.missing("REDIS_PASSWORD");
     private static final int LONGEST_ARGUMENT = 100;
-    private static final int MOST_ARGUMENTS = 40;
+    private static final int MAX_ARGUMENTS = 40;
     private static final int MIGRATE_KEY = 3;
 
     private final NodeCommand command;
@@ -123,11 +123,11 @@ public final class CommandText {
             }
             return;
         }
-        for (int i = 1; i < count() && i <= MOST_ARGUMENTS; i++) {
+        for (int i = 1; i < count() && i <= MAX_ARGUMENTS; i++) {
             words.add(quoted(command.text(i)));
         }
-        if (count() > MOST_ARGUMENTS + 1) {
-            words.add("<" + (count() - MOST_ARGUMENTS - 1) + " more>");
+        if (count() > MAX_ARGUMENTS + 1) {
+            words.add("<" + (count() - MAX_ARGUMENTS - 1) + " more>");
         }
     }
 

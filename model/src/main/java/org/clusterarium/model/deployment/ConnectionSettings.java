@@ -51,7 +51,7 @@ public record ConnectionSettings(
             SshSettings ssh,
             AddressMap addressMap,
             List<NodeAddress> lastKnown) {
-        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, Allowance.NONE, Listing.USUAL);
+        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, Allowance.NONE, Listing.DEFAULT);
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -214,7 +214,7 @@ public record ConnectionSettings(
      * @param history where its past is read
      */
     public record Listing(String group, boolean connects, HistorySource history) {
-        public static final Listing USUAL = new Listing("", true, HistorySource.LOCAL);
+        public static final Listing DEFAULT = new Listing("", true, HistorySource.LOCAL);
 
         /** Returns the listing after the user has closed the connection. */
         public Listing closed() {

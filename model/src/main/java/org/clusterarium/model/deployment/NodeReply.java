@@ -47,21 +47,21 @@ public sealed interface NodeReply {
     }
 
     /** Integers; RESP3 booleans as 0 and 1. */
-    record Whole(long value) implements NodeReply {}
+    record Int(long value) implements NodeReply {}
 
     /** The null reply. */
-    record Nothing() implements NodeReply {}
+    record Nil() implements NodeReply {}
 
     /** Arrays and sets; maps as key, value, key, value … */
-    record Sequence(List<NodeReply> items) implements NodeReply {
-        public Sequence {
+    record Array(List<NodeReply> items) implements NodeReply {
+        public Array {
             items = List.copyOf(items);
         }
     }
 
     /** The node answered with an error, such as {@code CLUSTERDOWN The cluster is down}. */
-    record Failure(String message) implements NodeReply {
-        public Failure {
+    record Error(String message) implements NodeReply {
+        public Error {
             message = PlainText.line(message);
         }
 
@@ -105,12 +105,12 @@ public sealed interface NodeReply {
 
     /** Whether the node has answered, and not with an error. */
     default boolean isOk() {
-        return answered() && !(this instanceof Failure);
+        return answered() && !(this instanceof Error);
     }
 
     /** What was said instead of the answer that was hoped for, in words. */
     default String complaint() {
-        if (this instanceof Failure failure) {
+        if (this instanceof Error failure) {
             return failure.message();
         }
         return this instanceof Unreachable lost ? lost.reason() : "an answer of another kind";

@@ -35,7 +35,7 @@ public record NodeStatus(
         boolean copying,
         Set<WriteObstacle> obstacles) {
     /** Lag that a busy master's replica may show between two INFO replies; redis' replication backlog is 1 MiB by default. */
-    public static final long USUAL_LAG_BYTES = 1 << 20;
+    public static final long NORMAL_LAG_BYTES = 1 << 20;
 
     public NodeStatus {
         obstacles = Set.copyOf(obstacles);
@@ -84,6 +84,6 @@ public record NodeStatus(
 
     /** Whether a replica is further behind than a busy one may be. */
     public static boolean isLagging(OptionalLong lagBytes) {
-        return lagBytes.orElse(0) > USUAL_LAG_BYTES;
+        return lagBytes.orElse(0) > NORMAL_LAG_BYTES;
     }
 }

@@ -23,7 +23,7 @@ public final class RespReader {
     /** Redis nests three deep (COMMAND INFO, CLUSTER SHARDS). */
     private static final int DEEPEST = 32;
     /** Longer arrays grow as their items arrive. */
-    private static final int MOST_AT_ONCE = 1_024;
+    private static final int MAX_AT_ONCE = 1_024;
 
     private static final int QUOTED_BYTES = 20;
     private static final int TEN = 10;
@@ -85,7 +85,7 @@ public final class RespReader {
                 array.items().add(item);
                 item = array.items().size() < array.length()
                         ? null
-                        : new NodeReply.Sequence(open.pop().items());
+                        : new NodeReply.Array(open.pop().items());
             }
             if (item != null) {
                 position += bytes;
@@ -118,8 +118,8 @@ public final class RespReader {
         bytes = bound.require(bytes + next - from + 1, elements);
         return switch (type) {
             case '+' -> isOk(from, to) ? NodeReply.Text.OK : new NodeReply.Text(Arrays.copyOfRange(buffer, from, to));
-            case '-' -> new NodeReply.Failure(AnnouncedHost.hiddenIn(text(from, to)));
-            case ':' -> new NodeReply.Whole(number(from, to));
+            case '-' -> new NodeReply.Error(AnnouncedHost.hiddenIn(text(from, to)));
+            case ':' -> new NodeReply.Int(number(from, to));
             default -> begin(type, Math.min(number(from, to), Integer.MAX_VALUE), bound);
         };
     }
@@ -127,17 +127,17 @@ public final class RespReader {
     /** Begins a bulk string or an array. */
     private @Nullable NodeReply begin(byte type, long length, ReplyBound bound) throws TroubleException {
         if (length < 0) {
-            return new NodeReply.Nothing();
+            return new NodeReply.Nil();
         } else if (type == '$') {
             bytes = bound.require(bytes + length + 2, elements);
             bulkLength = (int) length;
             return bulk();
         } else if (length == 0) {
-            return new NodeReply.Sequence(List.of());
+            return new NodeReply.Array(List.of());
         }
         elements += length;
         bound.require(bytes, elements);
-        open.push(new OpenArray((int) length, new ArrayList<>((int) Math.min(length, MOST_AT_ONCE))));
+        open.push(new OpenArray((int) length, new ArrayList<>((int) Math.min(length, MAX_AT_ONCE))));
         return null;
     }
 
@@ -233,7 +233,7 @@ public final class RespReader {
     public enum ReplyBound {
         /** The bound for a question about the server: CLUSTER SLOTS has 6 MB where each slot has another master than its neighbours. */
         QUESTION(16, 1, 256 << 10),
-        /** For what may hold keys and values: servers take values of 512 MiB (proto-max-bulk-len). */
+        /** The bound for what may hold keys and values: servers take values of 512 MiB (proto-max-bulk-len). */
         DATA(640, 16, 16 << 10),
         /** For commands of a replication stream, which the master has carried out already. */
         STREAM(Integer.MAX_VALUE, Integer.MAX_VALUE >> 20, 1);

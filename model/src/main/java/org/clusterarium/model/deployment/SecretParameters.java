@@ -98,8 +98,8 @@ public final class SecretParameters {
     }
 
     private static NodeReply each(NodeReply reply, UnaryOperator<NodeReply> change) {
-        return reply instanceof NodeReply.Sequence all
-                ? new NodeReply.Sequence(all.items().stream().map(change).toList())
+        return reply instanceof NodeReply.Array all
+                ? new NodeReply.Array(all.items().stream().map(change).toList())
                 : reply;
     }
 
@@ -110,22 +110,22 @@ public final class SecretParameters {
     }
 
     private static NodeReply entry(NodeReply entry) {
-        if (!(entry instanceof NodeReply.Sequence fields)
+        if (!(entry instanceof NodeReply.Array fields)
                 || fields.items().size() <= WORDS
-                || !(fields.items().get(WORDS) instanceof NodeReply.Sequence words)) {
+                || !(fields.items().get(WORDS) instanceof NodeReply.Array words)) {
             return entry;
         }
         List<NodeReply> masked = new ArrayList<>(words.items());
         BitSet secret = in(masked.stream().map(word -> word.text().orElse("")).toList());
         secret.stream().forEach(word -> masked.set(word, HIDDEN));
         List<NodeReply> shown = new ArrayList<>(fields.items());
-        shown.set(WORDS, new NodeReply.Sequence(masked));
-        return new NodeReply.Sequence(shown);
+        shown.set(WORDS, new NodeReply.Array(masked));
+        return new NodeReply.Array(shown);
     }
 
     /** Names and values in turn. An empty value shows that there is no password. */
     private static NodeReply parameters(NodeReply reply, SecretLabels labels) {
-        if (!(reply instanceof NodeReply.Sequence sequence)) {
+        if (!(reply instanceof NodeReply.Array sequence)) {
             return reply;
         }
         List<NodeReply> items = new ArrayList<>(sequence.items());
@@ -140,11 +140,11 @@ public final class SecretParameters {
                                 : HIDDEN);
             }
         }
-        return new NodeReply.Sequence(items);
+        return new NodeReply.Array(items);
     }
 
     private static boolean isEmpty(NodeReply value) {
         return value.text().filter(String::isEmpty).isPresent()
-                || value instanceof NodeReply.Sequence list && list.items().isEmpty();
+                || value instanceof NodeReply.Array list && list.items().isEmpty();
     }
 }

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, List<Load> loads) {
     /** Most keys of a slot: a server compares each key that it watches with all others ({@code multi.c}, watchForKey). */
-    public static final int MOST_KEYS = 200;
+    public static final int MAX_KEYS = 200;
 
     /** Users without this command move slots by MIGRATE. */
     public static final NodeCommand COPY = NodeCommand.of("RESTORE-ASKING");
@@ -30,7 +30,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
 
     /** The outcome for a slot that was left as it was: a key has changed, or the values are too much for this way. */
     public static final NodeReply DECLINED =
-            new NodeReply.Failure("DECLINED a key has changed, or the values are too many");
+            new NodeReply.Error("DECLINED a key has changed, or the values are too many");
 
     private static final byte[] RESTORE = bytes(COPY.name());
     private static final byte[] DELETE = bytes("DEL");
@@ -44,7 +44,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
     /**
      * One slot.
      *
-     * @param keys at most {@link #MOST_KEYS}
+     * @param keys at most {@link #MAX_KEYS}
      */
     public record Load(int slot, List<byte[]> keys) {
 

@@ -13,7 +13,7 @@ public enum Verdict {
     READ_ONLY,
     /** It could drop all data, end the server, or keep it from its clients for long. */
     DANGEROUS,
-    /** The same because of the number in it. */
+    /** It is dangerous because of the number in it. */
     TOO_MUCH,
     /** Its reply never ends. */
     ENDLESS,

@@ -13,12 +13,12 @@ public record Spread(long median, long most, long worst) {
     public static final Spread NONE = new Spread(0, 0, 0);
 
     private static final double HALF = 0.5;
-    private static final double MOST = 0.95;
+    private static final double P95 = 0.95;
 
     /** All 0 for no values. */
     public static Spread of(LongStream values) {
         long[] sorted = values.sorted().toArray();
-        return sorted.length == 0 ? NONE : new Spread(at(sorted, HALF), at(sorted, MOST), sorted[sorted.length - 1]);
+        return sorted.length == 0 ? NONE : new Spread(at(sorted, HALF), at(sorted, P95), sorted[sorted.length - 1]);
     }
 
     /** The smallest value that so large a part does not exceed. */

@@ -20,7 +20,7 @@ import org.clusterarium.model.incident.Incident;
  */
 public record DeploymentStatus(
         String name,
-        Standing standing,
+        HealthVerdict standing,
         long sinceMicros,
         DeploymentSnapshot snapshot,
         Figures figures,
@@ -34,7 +34,7 @@ public record DeploymentStatus(
     /** The status of a deployment that has no parts. */
     public DeploymentStatus(
             String name,
-            Standing standing,
+            HealthVerdict standing,
             long sinceMicros,
             DeploymentSnapshot snapshot,
             Figures figures,

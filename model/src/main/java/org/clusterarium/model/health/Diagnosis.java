@@ -43,7 +43,7 @@ public record Diagnosis(
         Optional<ClusterObservation> observation,
         List<Finding> findings,
         Map<Finding, Long> past,
-        Optional<Examination.Repair> repair,
+        Optional<SurveyResult.Repair> repair,
         List<Trouble> troubles,
         boolean isWatched,
         Set<Area> unsettled,

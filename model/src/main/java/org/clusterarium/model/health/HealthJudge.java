@@ -48,32 +48,32 @@ public final class HealthJudge {
      * @param then what was shown when the survey began
      * @param earlier the survey before it, if that was recent
      */
-    private record Examined(DeploymentSnapshot then, Examination found, Optional<ClusterObservation> earlier) {}
+    private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
-    private Optional<Examined> look = Optional.empty();
+    private Optional<Surveyed> look = Optional.empty();
 
     /** Takes a survey of the servers into account. */
-    public void looked(DeploymentSnapshot then, Examination found) {
-        Optional<ClusterObservation> earlier = latest().map(Examination::survey)
+    public void looked(DeploymentSnapshot then, SurveyResult found) {
+        Optional<ClusterObservation> earlier = latest().map(SurveyResult::survey)
                 .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
                 .map(ClusterSurvey::observation);
-        look = Optional.of(new Examined(then, found, earlier));
+        look = Optional.of(new Surveyed(then, found, earlier));
     }
 
     /** Forgets the latest survey, because the servers are being changed. */
-    void forgetLook() {
+    void forgetSurvey() {
         look = Optional.empty();
     }
 
     /** The latest survey, whether it still fits or not. */
-    public Optional<Examination> latest() {
-        return look.map(Examined::found);
+    public Optional<SurveyResult> latest() {
+        return look.map(Surveyed::found);
     }
 
     /** Whether the servers still are as they were at the latest survey. */
     boolean isUpToDate(DeploymentSnapshot now) {
-        return look.filter(last -> Examination.isAlike(last.then(), now)).isPresent();
+        return look.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent();
     }
 
     /**
@@ -104,12 +104,12 @@ public final class HealthJudge {
 
     /** The part of {@link #diagnose} that takes long in a large cluster. Any thread may get it. */
     public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
-        Optional<Examined> last = look.filter(one -> isPresent);
+        Optional<Surveyed> last = look.filter(one -> isPresent);
         return () -> check(shown, deployment, isPresent, last);
     }
 
-    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Examined> last) {
-        Optional<Examined> valid = last.filter(one -> Examination.isAlike(one.then(), shown));
+    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Surveyed> last) {
+        Optional<Surveyed> valid = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> closer =
                 last.map(one -> one.found().survey().observation());
@@ -153,7 +153,7 @@ public final class HealthJudge {
     }
 
     /** Only a close look tries what servers would answer to orders of Sentinels. */
-    private static DeploymentSnapshot withTrials(DeploymentSnapshot shown, Examined last) {
+    private static DeploymentSnapshot withTrials(DeploymentSnapshot shown, Surveyed last) {
         SentinelReports tried = last.found().survey().picture().watching().reports();
         SentinelReports now = shown.sentinels();
         return tried.isEmpty() ? shown : shown.with(now.isEmpty() ? tried : now.with(tried.trials()));
@@ -164,7 +164,7 @@ public final class HealthJudge {
      *
      * @param underWay the operation that changes the deployment, if there is one
      */
-    public static Standing stand(
+    public static HealthVerdict stand(
             Diagnosis made, DeploymentSnapshot now, Optional<OperationState> underWay, Allowance allowance) {
         Diagnosis told = underWay.map(made::during).orElse(made);
         boolean isSilent = SnapshotCheck.isSilent(now);
@@ -177,7 +177,7 @@ public final class HealthJudge {
                         isUnsure, usual.acceptedKinds(), usual.inMaintenance() || underWay.isPresent()));
         // an operation passes through states that are a risk, and the state must not flip with each of them
         boolean isWork = health.state() == HealthState.HEALTHY && underWay.isPresent();
-        return new Standing(
+        return new HealthVerdict(
                 isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
                 allowance,
                 underWay.isPresent(),
@@ -192,9 +192,9 @@ public final class HealthJudge {
     static final class RecentFindings {
         private static final long REMEMBER_MICROS = 60_000_000;
 
-        private record Seen(Finding finding, long lastMicros) {}
+        private record LastSeen(Finding finding, long lastMicros) {}
 
-        private final Map<List<NodeId>, Seen> lags = new LinkedHashMap<>();
+        private final Map<List<NodeId>, LastSeen> lags = new LinkedHashMap<>();
 
         /**
          * Adds what was found within the last minute.
@@ -216,7 +216,7 @@ public final class HealthJudge {
                 if (finding instanceof Finding.ReplicaLags lag) {
                     List<NodeId> who = List.of(lag.replica(), lag.master());
                     present.add(who);
-                    lags.put(who, new Seen(finding, nowMicros));
+                    lags.put(who, new LastSeen(finding, nowMicros));
                 }
             }
             Map<Finding, Long> past = new LinkedHashMap<>();

@@ -76,7 +76,7 @@ public final class MasterScope {
     }
 
     /** How this master is. */
-    Standing narrow(Standing whole, long nowMicros) {
+    HealthVerdict narrow(HealthVerdict whole, long nowMicros) {
         List<Finding> findings = Stream.concat(whole.health().findings().stream(), whole.health().accepted().stream())
                 .filter(this::isConcernedBy)
                 .toList();
@@ -90,7 +90,7 @@ public final class MasterScope {
         boolean isWork = whole.isOperating()
                 && whole.health().state() == HealthState.MAINTENANCE
                 && health.state() == HealthState.HEALTHY;
-        return new Standing(
+        return new HealthVerdict(
                 isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
                 whole.allowance(),
                 whole.isOperating(),
@@ -130,7 +130,7 @@ public final class MasterScope {
 
     private static boolean isOutage(IncidentFact fact) {
         return fact instanceof IncidentFact.WritesRefused
-                || (fact instanceof IncidentFact.Found found && found.finding().state() == HealthState.OUTAGE);
+                || (fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE);
     }
 
     private boolean isConcernedBy(Object findingOrFact) {

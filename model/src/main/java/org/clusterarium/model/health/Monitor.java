@@ -38,7 +38,7 @@ public final class Monitor {
     private final HealthJudge judge = new HealthJudge();
 
     private Optional<SharedSurveys.Run> followed;
-    private Optional<CompletableFuture<Examination>> pending = Optional.empty();
+    private Optional<CompletableFuture<SurveyResult>> pending = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private List<Finding> strayKeys = List.of();
     private long sinceSurveyMicros;
@@ -76,7 +76,7 @@ public final class Monitor {
 
     /** Forgets the latest survey, because an operation begins or ends. The next one is due at once. */
     public void forgetSurvey() {
-        judge.forgetLook();
+        judge.forgetSurvey();
         failure = Optional.empty();
     }
 
@@ -117,13 +117,13 @@ public final class Monitor {
         List<Finding> known = strayKeys;
         followed = Optional.of(run);
         pending = Optional.of(
-                run.result().thenApplyAsync(survey -> Examination.of(survey, run.countsKeys(), known), analysis));
+                run.result().thenApplyAsync(survey -> SurveyResult.of(survey, run.countsKeys(), known), analysis));
         failure = Optional.empty();
         sinceSurveyMicros = 0;
     }
 
     private boolean takeResult() {
-        CompletableFuture<Examination> ended = pending.filter(CompletableFuture::isDone).orElse(null);
+        CompletableFuture<SurveyResult> ended = pending.filter(CompletableFuture::isDone).orElse(null);
         if (ended == null) {
             return false;
         }

@@ -13,7 +13,7 @@ public interface Notifications {
      * @param command line for the system's shell, which gets them as JSON on its standard input; empty for none
      */
     record Channels(boolean desktop, String webhook, String command) {
-        public static final Channels USUAL = new Channels(true, "", "");
+        public static final Channels DEFAULT = new Channels(true, "", "");
 
         /** Whether the webhook is empty, or an address that can be used. */
         public boolean hasUsableWebhook() {

@@ -40,7 +40,7 @@ public final class StatusLog {
             String name,
             DeploymentSnapshot now,
             Optional<ClusterObservation> servers,
-            Standing standing,
+            HealthVerdict standing,
             List<Incident> incidents) {
         List<DeploymentStatus> parts = MasterScope.of(now).stream()
                 .map(scope -> master(scope.name())
@@ -59,7 +59,7 @@ public final class StatusLog {
             String name,
             DeploymentSnapshot now,
             Figures figures,
-            Standing standing,
+            HealthVerdict standing,
             List<Incident> incidents,
             List<DeploymentStatus> parts) {
         HealthState next = standing.health().state();

@@ -22,11 +22,11 @@ import org.clusterarium.model.topology.ShardNumbering;
  */
 public record Chart(Period period, Metric metric, List<Line> lines) {
     /** More points than this do not show more. */
-    private static final int MOST_COLUMNS = 720;
+    private static final int MAX_COLUMNS = 720;
     /** The most points of all lines together: more take too long to draw. Each line keeps some all the same. */
-    private static final int MOST_POINTS = 12_000;
+    private static final int MAX_POINTS = 12_000;
 
-    private static final int LEAST_COLUMNS = 120;
+    private static final int MIN_COLUMNS = 120;
 
     /**
      * @param address empty for a server that came and left within the period
@@ -82,7 +82,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
 
     /** Columns of half a day would turn day and night into a zigzag, so long ones are whole days. */
     private static long columnMicros(Period period, int lines) {
-        long micros = Math.max(1, period.spanMicros() / Math.clamp(MOST_POINTS / lines, LEAST_COLUMNS, MOST_COLUMNS));
+        long micros = Math.max(1, period.spanMicros() / Math.clamp(MAX_POINTS / lines, MIN_COLUMNS, MAX_COLUMNS));
         return micros < Period.DAY / 4 ? micros : Math.ceilDiv(micros, Period.DAY) * Period.DAY;
     }
 

@@ -21,9 +21,9 @@ public sealed interface MemoryForecast {
     /** So many days are looked at. */
     int DAYS = 14;
     /** Fewer show no trend. */
-    int LEAST_DAYS = 4;
+    int MIN_DAYS = 4;
 
-    /** @param days that have enough figures, fewer than {@link #LEAST_DAYS} */
+    /** @param days that have enough figures, fewer than {@link #MIN_DAYS} */
     record TooEarly(int days) implements MemoryForecast {}
 
     /** No master grew on most of the days. */
@@ -77,7 +77,7 @@ public sealed interface MemoryForecast {
             return new Full(full.get().id(), full.get().limitBytes());
         }
         int days = trends.stream().mapToInt(MemoryTrend::days).max().orElse(0);
-        if (days < LEAST_DAYS) {
+        if (days < MIN_DAYS) {
             return new TooEarly(days);
         }
         List<MemoryTrend> growing = trends.stream().filter(MemoryTrend::grows).toList();

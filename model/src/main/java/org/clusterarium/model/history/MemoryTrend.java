@@ -12,11 +12,11 @@ import org.clusterarium.model.topology.NodeId;
 /** How the memory of one master grows; {@link MemoryForecast} explains the method. */
 final class MemoryTrend {
     /** A day with fewer recorded hours may have missed its peak. */
-    private static final int LEAST_HOURS = 6;
+    private static final int MIN_HOURS = 6;
     /** A server that evicts keys stays just below its limit. */
     private static final double FULL = 0.99;
     /** Less growth in a day, as a share of the memory, is the noise of buffers. */
-    private static final double LEAST_GROWTH = 0.0005;
+    private static final double MIN_GROWTH = 0.0005;
 
     private final MemoryForecast.Master master;
     /** By days before now. */
@@ -37,7 +37,7 @@ final class MemoryTrend {
                     .map(point -> point.timeMicros() / Period.HOUR)
                     .distinct()
                     .count();
-            if (hours >= LEAST_HOURS) {
+            if (hours >= MIN_HOURS) {
                 peaks.put(ago, peak(points));
             }
         });
@@ -77,7 +77,7 @@ final class MemoryTrend {
 
     /** Whether three quarters of all pairs of days show growth. */
     boolean grows() {
-        return days() >= MemoryForecast.LEAST_DAYS && slope(0.25) > LEAST_GROWTH * level();
+        return days() >= MemoryForecast.MIN_DAYS && slope(0.25) > MIN_GROWTH * level();
     }
 
     long bytesPerDay() {

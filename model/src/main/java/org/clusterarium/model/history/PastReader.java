@@ -26,7 +26,7 @@ import org.clusterarium.model.trace.TraceEvent;
  */
 public final class PastReader {
     /** A reshard changes the topology all the time; those nearest to the moment are kept. */
-    private static final int MOST_CHANGES = 300;
+    private static final int MAX_CHANGES = 300;
 
     private static final List<Metric> SHOWN = List.of(Metric.MEMORY, Metric.KEYS, Metric.COMMANDS);
 
@@ -53,7 +53,7 @@ public final class PastReader {
         NavigableSet<Long> changes = new TreeSet<>(history.changes(deployment, wanted.fromMicros(), wanted.toMicros()));
         long from = wanted.fromMicros();
         long to = wanted.toMicros();
-        while (changes.size() > MOST_CHANGES) {
+        while (changes.size() > MAX_CHANGES) {
             if (moment - changes.first() > changes.last() - moment) {
                 from = changes.removeFirst();
             } else {

@@ -19,7 +19,7 @@ final class Episode {
     /** What begins so soon after its last news belongs to it. */
     private static final long RELATED_MICROS = 60_000_000;
 
-    private static final int MOST_SYMPTOMS = 200;
+    private static final int MAX_SYMPTOMS = 200;
 
     private final List<Symptom> symptoms = new ArrayList<>();
     private final Map<NodeId, NodeAddress> addresses = new HashMap<>();
@@ -39,7 +39,7 @@ final class Episode {
     }
 
     boolean takes(long nowMicros) {
-        return nowMicros - newsMicros() <= RELATED_MICROS && symptoms.size() < MOST_SYMPTOMS;
+        return nowMicros - newsMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
     }
 
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */

@@ -14,7 +14,7 @@ import org.clusterarium.model.check.ServerFinding;
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
     /** A risk that was there from the beginning may be out of sight for a while, for example while its server is down. */
-    private static final long USUAL_MICROS = 600_000_000;
+    private static final long TYPICAL_MICROS = 600_000_000;
     /** Some checks only have their answers a while after connecting. Risks that they find then are no news. */
     private static final long ARRIVAL_MICROS = 20_000_000;
     /** {@link NodeSymptoms} tells these better. */
@@ -56,7 +56,7 @@ final class FindingSymptoms {
                     .forEach(finding -> usual.put(finding.getClass(), nowMicros));
         }
         usual.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
-        usual.values().removeIf(seen -> nowMicros - seen > USUAL_MICROS);
+        usual.values().removeIf(seen -> nowMicros - seen > TYPICAL_MICROS);
         symptoms.values()
                 .removeIf(symptom -> nowMicros - symptom.untilMicros().orElse(nowMicros) >= Episode.SETTLE_MICROS);
         symptoms.forEach((kind, symptom) -> {
@@ -81,7 +81,7 @@ final class FindingSymptoms {
         Symptom symptom = Symptom.of(
                 sinceMicros,
                 finding.state() == HealthState.UNKNOWN ? HealthState.UNKNOWN : HealthState.HEALTHY,
-                until -> new IncidentFact.Found(sinceMicros, finding, until));
+                until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
         report.accept(symptom);
         return symptom;
     }

@@ -63,7 +63,7 @@ public record Incident(
         return facts.stream()
                 .filter(fact -> fact instanceof IncidentFact.WritesRefused
                         || fact instanceof IncidentFact.ClusterDown
-                        || (fact instanceof IncidentFact.Found found && refusesWrites(found.finding())))
+                        || (fact instanceof IncidentFact.NewFinding found && refusesWrites(found.finding())))
                 .map(IncidentFact.Lasting.class::cast);
     }
 

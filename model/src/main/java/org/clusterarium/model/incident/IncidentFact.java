@@ -58,7 +58,7 @@ public sealed interface IncidentFact {
 
     /** The health check found something new that the failure of a server does not explain. */
     @WireName("Found")
-    record Found(long timeMicros, Finding finding, OptionalLong untilMicros) implements Lasting {}
+    record NewFinding(long timeMicros, Finding finding, OptionalLong untilMicros) implements Lasting {}
 
     /** The program stopped watching before the incident was over. */
     @WireName("NotWatched")

@@ -58,9 +58,9 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
     boolean isSilent(ClusterNode node) {
         NodeStatus status = snapshot.nodes().get(node.id());
         int nodes = snapshot.nodes().size();
-        long patience = (isAccused(node) ? HALF_A_POLL_MICROS : HANGING_MICROS)
+        long timeout = (isAccused(node) ? HALF_A_POLL_MICROS : HANGING_MICROS)
                 + (nodes > ASKED_TOGETHER ? nodes * TURN_MICROS : 0);
-        return status == null || !status.reachable() || timeMicros - status.asOfMicros() > patience;
+        return status == null || !status.reachable() || timeMicros - status.asOfMicros() > timeout;
     }
 
     /** Whether the node is silent, or the others have lost it. */

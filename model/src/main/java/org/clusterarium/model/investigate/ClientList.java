@@ -42,7 +42,7 @@ public record ClientList(List<ClientConnection> clients) {
     /** Fewer commands per second are no flood. */
     private static final double NOTEWORTHY_RATE = 100;
 
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     public ClientList {
         clients = clients.stream()
@@ -175,10 +175,10 @@ public record ClientList(List<ClientConnection> clients) {
                 .map(name)
                 .filter(text -> !text.isEmpty())
                 .distinct()
-                .limit(MOST_NAMES + 1L)
+                .limit(MAX_NAMES + 1L)
                 .toList());
-        if (all.size() > MOST_NAMES) {
-            all.set(MOST_NAMES, "…");
+        if (all.size() > MAX_NAMES) {
+            all.set(MAX_NAMES, "…");
         }
         return String.join(" ", all);
     }

@@ -23,7 +23,7 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
 
     /** @param replies to the questions */
     public static ClientSample parse(NodeAddress node, List<NodeReply> replies) {
-        long own = replies.getFirst() instanceof NodeReply.Whole id ? id.value() : -1;
+        long own = replies.getFirst() instanceof NodeReply.Int id ? id.value() : -1;
         return new ClientSample(
                 own,
                 CommandStatistics.parse(node, replies.get(1)).stream()

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /**
  * A key that clients use much.
  *
- * @param load as {@link HotKeys.Way} measures it
+ * @param load as {@link HotKeys.Method} measures it
  * @param percent of the same load that all keys cause on the node; 0 if the server does not tell
  * @param networkBytes sent and received for it; 0 if the server does not tell
  * @param clients that request it, with their rates; empty if the server does not tell
@@ -40,7 +40,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
             switch (fields.get(i).name().orElse("")) {
                 case "by-cpu-time-us" -> micros.putAll(numbers(value));
                 case "by-net-bytes" -> bytes.putAll(numbers(value));
-                case "all-commands-all-slots-us" -> all = value instanceof NodeReply.Whole whole ? whole.value() : 0;
+                case "all-commands-all-slots-us" -> all = value instanceof NodeReply.Int whole ? whole.value() : 0;
                 default -> {
                     // nothing that a user needs
                 }
@@ -61,7 +61,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
         Map<String, Long> numbers = new LinkedHashMap<>();
         List<NodeReply> items = reply.items();
         for (int i = 0; i + 1 < items.size(); i += 2) {
-            if (items.get(i + 1) instanceof NodeReply.Whole number) {
+            if (items.get(i + 1) instanceof NodeReply.Int number) {
                 numbers.put(items.get(i).name().orElse(""), number.value());
             }
         }
@@ -97,7 +97,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
             }
         });
         keys.sort(BY_LOAD);
-        return keys.subList(0, Math.min(HotKeys.MOST, keys.size()));
+        return keys.subList(0, Math.min(HotKeys.MAX, keys.size()));
     }
 
     /** @param frequency as OBJECT FREQ tells it */

@@ -10,9 +10,9 @@ import org.clusterarium.model.investigate.Table.Unit;
  *
  * @param keys those with most load first
  */
-public record HotKeys(Way way, List<HotKey> keys) {
+public record HotKeys(Method way, List<HotKey> keys) {
     /** How many hot keys each node is asked for; HOTKEYS counts 64 at most. */
-    public static final int MOST = 20;
+    public static final int MAX = 20;
 
     private static final Column KEY = new Column("key", Unit.TEXT);
     private static final Column PERCENT = new Column("percent", Unit.COUNT);
@@ -20,7 +20,7 @@ public record HotKeys(Way way, List<HotKey> keys) {
     private static final Column NODE = new Column("node", Unit.TEXT);
 
     /** How servers tell which keys are hot. */
-    public enum Way {
+    public enum Method {
         /** Redis since 8.6 measures the microseconds that commands spend with each key. */
         HOTKEYS(List.of(
                 KEY, PERCENT, new Column("micros", Unit.MICROS), new Column("networkBytes", Unit.BYTES), SLOT, NODE)),
@@ -38,7 +38,7 @@ public record HotKeys(Way way, List<HotKey> keys) {
 
         private final List<Column> columns;
 
-        Way(List<Column> columns) {
+        Method(List<Column> columns) {
             this.columns = columns;
         }
 

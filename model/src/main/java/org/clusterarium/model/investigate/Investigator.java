@@ -36,7 +36,7 @@ public interface Investigator {
     ClosedConnections close(Collection<ClientConnection> clients);
 
     /** The way to find hot keys that costs the servers least, of those that all of them know. */
-    HotKeys.Way hotKeyWay();
+    HotKeys.Method hotKeyWay();
 
     /** Finds the keys that clients use most. This needs the right to operate, and the consent of a person who knows what it costs. */
     HotKeys hotKeys(HotKeySearch search);

@@ -77,12 +77,12 @@ public final class KeyPlaces {
 
         private static Map<String, NodeReply> search(Map<String, NodeReply> fields, String name) {
             Map<String, NodeReply> search =
-                    fields.getOrDefault(name, new NodeReply.Nothing()).fields();
-            return search.getOrDefault("spec", new NodeReply.Nothing()).fields();
+                    fields.getOrDefault(name, new NodeReply.Nil()).fields();
+            return search.getOrDefault("spec", new NodeReply.Nil()).fields();
         }
 
         private static int number(Map<String, NodeReply> fields, String name, int otherwise) {
-            return fields.get(name) instanceof NodeReply.Whole whole ? (int) whole.value() : otherwise;
+            return fields.get(name) instanceof NodeReply.Int whole ? (int) whole.value() : otherwise;
         }
 
         void add(List<String> words, Set<Integer> keys) {
@@ -108,7 +108,7 @@ public final class KeyPlaces {
         }
 
         private int afterKeyword(List<String> words) {
-            String keyword = begin.getOrDefault("keyword", new NodeReply.Nothing())
+            String keyword = begin.getOrDefault("keyword", new NodeReply.Nil())
                     .name()
                     .orElse("");
             int from = number(begin, "startfrom", 1);

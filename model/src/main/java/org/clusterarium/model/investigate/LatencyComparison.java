@@ -50,8 +50,8 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
             for (NodeReply event : reply.items()) {
                 List<NodeReply> fields = event.items();
                 if (fields.size() >= EVENT_FIELDS
-                        && fields.get(1) instanceof NodeReply.Whole at
-                        && fields.get(EVENT_FIELDS - 1) instanceof NodeReply.Whole worst) {
+                        && fields.get(1) instanceof NodeReply.Int at
+                        && fields.get(EVENT_FIELDS - 1) instanceof NodeReply.Int worst) {
                     events.add(new Event(node, fields.getFirst().name().orElse(""), at.value(), worst.value()));
                 }
             }

@@ -16,7 +16,7 @@ public final class RequestSample {
     /** Longer names are cut. */
     private static final int LONGEST = 1_024;
     /** Further arguments are ignored. */
-    private static final int MOST_ARGUMENTS = 1_024;
+    private static final int MAX_ARGUMENTS = 1_024;
 
     private static final int HEX = 16;
     private static final String ESCAPES = "nrtab";
@@ -94,7 +94,7 @@ public final class RequestSample {
     }
 
     private void endWord() {
-        if (words.size() < MOST_ARGUMENTS) {
+        if (words.size() < MAX_ARGUMENTS) {
             words.add(word.toString(StandardCharsets.UTF_8) + (word.size() < LONGEST ? "" : "…"));
         }
         word.reset();

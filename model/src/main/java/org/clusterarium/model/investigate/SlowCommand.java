@@ -41,8 +41,8 @@ public record SlowCommand(
         for (NodeReply entry : reply.items()) {
             List<NodeReply> fields = entry.items();
             if (fields.size() >= FIELDS
-                    && fields.get(1) instanceof NodeReply.Whole at
-                    && fields.get(2) instanceof NodeReply.Whole micros) {
+                    && fields.get(1) instanceof NodeReply.Int at
+                    && fields.get(2) instanceof NodeReply.Int micros) {
                 List<String> words = fields.get(3).items().stream()
                         .map(word -> word.name().orElse(""))
                         .toList();

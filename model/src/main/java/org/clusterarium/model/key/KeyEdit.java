@@ -112,7 +112,7 @@ public final class KeyEdit {
 
     private List<NodeCommand> deletion(List<NodeReply> state, boolean isFinal) {
         long bytes = KeyQuestions.whole(state.get(MEMORY));
-        if (bytes >= 0 && bytes <= KeyQuestions.MOST_BYTES) {
+        if (bytes >= 0 && bytes <= KeyQuestions.MAX_BYTES) {
             return List.of(command("DUMP"), command("UNLINK"));
         } else if (isFinal) {
             return List.of(command("UNLINK"));
@@ -138,7 +138,7 @@ public final class KeyEdit {
         if (!isSame || !put.before().equals(present(put, state))) {
             throw new KeyRefusedException(KeyProblem.CHANGED_MEANWHILE);
         }
-        if (put.type() == KeyType.STRING && KeyQuestions.whole(state.get(SIZE)) > KeyQuestions.MOST_BYTES) {
+        if (put.type() == KeyType.STRING && KeyQuestions.whole(state.get(SIZE)) > KeyQuestions.MAX_BYTES) {
             throw new KeyRefusedException(KeyProblem.TOO_LARGE_TO_UNDO);
         }
         byte[] name = KeyName.bytes(put.name());
@@ -174,12 +174,12 @@ public final class KeyEdit {
 
     private static long fieldExpiry(List<NodeReply> state) {
         boolean isTold = state.size() > VALUE_EXPIRY
-                && state.get(VALUE_EXPIRY) instanceof NodeReply.Sequence fields
+                && state.get(VALUE_EXPIRY) instanceof NodeReply.Array fields
                 && !fields.items().isEmpty();
         return isTold
                 ? Math.max(
                         KeyChange.NEVER,
-                        KeyQuestions.whole(((NodeReply.Sequence) state.get(VALUE_EXPIRY))
+                        KeyQuestions.whole(((NodeReply.Array) state.get(VALUE_EXPIRY))
                                 .items()
                                 .getFirst()))
                 : KeyChange.NEVER;
@@ -206,7 +206,7 @@ public final class KeyEdit {
             case KeyChange.Expire expire -> new KeyChange.Done(key, Optional.of(expiring(expiry)));
             case KeyChange.ExpireAt expire -> new KeyChange.Done(key, Optional.of(expiring(expiry)));
             case KeyChange.Rename rename -> {
-                if (results.getFirst().equals(new NodeReply.Whole(0))) {
+                if (results.getFirst().equals(new NodeReply.Int(0))) {
                     throw new KeyRefusedException(KeyProblem.NAME_IS_TAKEN);
                 }
                 yield new KeyChange.Done(named(rename), Optional.of(new KeyChange.Rename(key.name())));

@@ -19,10 +19,10 @@ public final class KeyQuestions {
     public static final int LONGEST_TEXT = 64 << 10;
 
     private static final int SAMPLES = 100;
-    private static final int MOST_ELEMENTS = 20;
+    private static final int MAX_ELEMENTS = 20;
     private static final String MAX_ARRAY_INDEX = "18446744073709551614";
     /** That a server copies or serialises in less than 10 ms. */
-    public static final long MOST_BYTES = 1 << 20;
+    public static final long MAX_BYTES = 1 << 20;
 
     /** Servers return all of them, however few are wanted. */
     private static final Set<String> IN_ONE_PIECE = Set.of("listpack", "ziplist", "intset");
@@ -86,7 +86,7 @@ public final class KeyQuestions {
 
     /** The number that was answered; -1 for anything else. */
     public static long whole(NodeReply reply) {
-        return reply instanceof NodeReply.Whole number ? number.value() : -1;
+        return reply instanceof NodeReply.Int number ? number.value() : -1;
     }
 
     /** The first elements; empty if even a few are too much, or the type has none. */
@@ -95,8 +95,8 @@ public final class KeyQuestions {
             return Optional.of(command("GETRANGE", key, 0, LONGEST_TEXT - 1));
         }
         long each = Math.max(1, facts.bytes() / Math.max(1, facts.size()));
-        long count = Math.min(MOST_ELEMENTS, MOST_BYTES / each);
-        boolean isTooMuch = IN_ONE_PIECE.contains(facts.encoding()) && facts.bytes() > MOST_BYTES;
+        long count = Math.min(MAX_ELEMENTS, MAX_BYTES / each);
+        boolean isTooMuch = IN_ONE_PIECE.contains(facts.encoding()) && facts.bytes() > MAX_BYTES;
         if (count == 0 || isTooMuch) {
             return Optional.empty();
         }
@@ -115,7 +115,7 @@ public final class KeyQuestions {
     public static Optional<NodeCommand> element(KeyId key, KeyType type, String name) {
         byte[] bytes = KeyName.bytes(name);
         return switch (type) {
-            case STRING -> Optional.of(command("GETRANGE", key, 0, MOST_BYTES));
+            case STRING -> Optional.of(command("GETRANGE", key, 0, MAX_BYTES));
             case HASH -> Optional.of(command("HGET", key, bytes));
             case LIST -> Optional.of(command("LINDEX", key, bytes));
             case SET -> Optional.of(command("SISMEMBER", key, bytes));
@@ -132,7 +132,7 @@ public final class KeyQuestions {
     /** Reads the answer to {@link #element}: the value, of a member of a set the member itself. */
     public static Optional<NodeReply.Text> value(KeyType type, String name, NodeReply reply) {
         if (type == KeyType.SET) {
-            return reply.equals(new NodeReply.Whole(1))
+            return reply.equals(new NodeReply.Int(1))
                     ? Optional.of(new NodeReply.Text(KeyName.bytes(name)))
                     : Optional.empty();
         }
@@ -149,7 +149,7 @@ public final class KeyQuestions {
             elements.add(new Stored(new byte[0], bytes(reply)));
         }
         int step = type == KeyType.HASH || type == KeyType.SORTED_SET ? 2 : 1;
-        for (int i = 0; i + step <= all.size() && elements.size() < MOST_ELEMENTS; i += step) {
+        for (int i = 0; i + step <= all.size() && elements.size() < MAX_ELEMENTS; i += step) {
             byte[] item = bytes(all.get(i));
             elements.add(
                     switch (type) {
@@ -164,7 +164,7 @@ public final class KeyQuestions {
 
     /** An index is a number, or a text if it exceeds a signed 64-bit number. */
     private static Stored indexed(List<NodeReply> pair) {
-        byte[] index = pair.getFirst() instanceof NodeReply.Whole number
+        byte[] index = pair.getFirst() instanceof NodeReply.Int number
                 ? Long.toString(number.value()).getBytes(StandardCharsets.UTF_8)
                 : bytes(pair.getFirst());
         return new Stored(index, bytes(pair.getLast()));

@@ -29,7 +29,7 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
             new Column("node", Unit.TEXT));
 
     /** @param facts without the number of elements; empty if they were not asked for, the server refused, or the key is gone */
-    public record Found(KeyId key, NodeAddress node, Optional<KeyDetails.Facts> facts) {
+    public record Match(KeyId key, NodeAddress node, Optional<KeyDetails.Facts> facts) {
         /** The memory of the key in bytes; -1 if unknown. */
         public long bytes() {
             return facts.map(KeyDetails.Facts::bytes).orElse(-1L);
@@ -38,7 +38,7 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
 
     /** Hears of keys as they are found; called by one thread at a time. */
     public interface Listener {
-        void found(Found key);
+        void found(Match key);
 
         /** @param seen of all keys, roughly */
         void reached(long seen, long all);
@@ -48,9 +48,9 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
     }
 
     /** The largest first; those without a size by name. */
-    public static Table table(List<Found> found) {
+    public static Table table(List<Match> found) {
         List<List<Object>> rows = new ArrayList<>();
-        for (Found one : found) {
+        for (Match one : found) {
             Object bytes = one.bytes() < 0 ? Table.UNKNOWN : (Object) one.bytes();
             rows.add(List.of(
                     one.key().name(), bytes, (long) one.key().slot(), one.node().hostAndPort()));

@@ -4,10 +4,10 @@ import java.util.Arrays;
 
 /** Some keys of a file as plain numbers, for there are millions: one thread reads them, another one adds them up. Not for several threads at once. */
 public final class KeyBatch {
-    private static final int MOST_KEYS = 4096;
-    private static final int USUAL_NAMES = 128 << 10;
+    private static final int MAX_KEYS = 4096;
+    private static final int TYPICAL_NAMES = 128 << 10;
     /** No more keys are added after so many bytes of names. */
-    private static final int MOST_NAME_BYTES = 4 << 20;
+    private static final int MAX_NAME_BYTES = 4 << 20;
 
     private static final int TYPE_BITS = 4;
     /** Where the first name begins: names are read in words of eight bytes, which may begin before them and end after them. */
@@ -15,12 +15,12 @@ public final class KeyBatch {
 
     static final long FOREVER = Long.MAX_VALUE;
 
-    byte[] names = new byte[USUAL_NAMES];
-    final int[] ends = new int[MOST_KEYS];
-    final int[] kinds = new int[MOST_KEYS];
-    final long[] bytes = new long[MOST_KEYS];
-    final long[] elements = new long[MOST_KEYS];
-    final long[] lifetimes = new long[MOST_KEYS];
+    byte[] names = new byte[TYPICAL_NAMES];
+    final int[] ends = new int[MAX_KEYS];
+    final int[] kinds = new int[MAX_KEYS];
+    final long[] bytes = new long[MAX_KEYS];
+    final long[] elements = new long[MAX_KEYS];
+    final long[] lifetimes = new long[MAX_KEYS];
     int keys;
 
     /** Forgets all keys. */
@@ -33,7 +33,7 @@ public final class KeyBatch {
     }
 
     public boolean isFull() {
-        return keys == MOST_KEYS || keys > 0 && ends[keys - 1] > MOST_NAME_BYTES;
+        return keys == MAX_KEYS || keys > 0 && ends[keys - 1] > MAX_NAME_BYTES;
     }
 
     /** Makes room for a name that is then written to {@link #names}; returns where. */

@@ -22,9 +22,9 @@ public enum MemoryModel {
     private static final int TABLE = 56;
     private static final int LIST = 40;
     private static final int LIST_NODE = 32;
-    private static final int MOST_EMBEDDED = 44;
-    private static final int MOST_EMBEDDED_8 = 64;
-    private static final int MOST_EMBEDDED_9 = 128;
+    private static final int MAX_EMBEDDED = 44;
+    private static final int MAX_EMBEDDED_8 = 64;
+    private static final int MAX_EMBEDDED_9 = 128;
     /** An empty sorted set that is not packed. */
     private static final int SORTED = 736;
 
@@ -121,11 +121,11 @@ public enum MemoryModel {
         long joint = named(name, expires) + text;
         return switch (this) {
             case REDIS_7, REDIS_8 ->
-                value.length <= MOST_EMBEDDED ? key - OBJECT + Allocation.of(OBJECT + text) : key + Allocation.of(text);
-            case REDIS_8_6 -> value.length <= MOST_EMBEDDED ? Allocation.of(joint) : key + Allocation.of(text);
-            case VALKEY_8 -> joint <= MOST_EMBEDDED_8 ? Allocation.of(joint) : key + Allocation.of(text);
+                value.length <= MAX_EMBEDDED ? key - OBJECT + Allocation.of(OBJECT + text) : key + Allocation.of(text);
+            case REDIS_8_6 -> value.length <= MAX_EMBEDDED ? Allocation.of(joint) : key + Allocation.of(text);
+            case VALKEY_8 -> joint <= MAX_EMBEDDED_8 ? Allocation.of(joint) : key + Allocation.of(text);
             case VALKEY_9 ->
-                joint - Long.BYTES <= MOST_EMBEDDED_9 ? Allocation.of(joint - Long.BYTES) : key + Allocation.of(text);
+                joint - Long.BYTES <= MAX_EMBEDDED_9 ? Allocation.of(joint - Long.BYTES) : key + Allocation.of(text);
         };
     }
 

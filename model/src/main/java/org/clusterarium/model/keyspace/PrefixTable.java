@@ -9,10 +9,10 @@ import java.util.List;
  * stay there for good. Each key therefore counts in one row, and every row is exact.
  */
 final class PrefixTable {
-    private static final int MOST = 1 << 15;
-    private static final int PLACES = 4 * MOST;
+    private static final int MAX = 1 << 15;
+    private static final int PLACES = 4 * MAX;
     /** The newest ones may still grow: keys of one slot follow each other in a file. */
-    private static final int SPARED = MOST / 4;
+    private static final int SPARED = MAX / 4;
     /** What is below this part of the memory so far is small: half of what a report shows. */
     private static final int SMALL = 2_000;
 
@@ -29,11 +29,11 @@ final class PrefixTable {
 
     /** In the order in which they came. */
     private static final class Rows {
-        private final long[] hashes = new long[MOST];
-        private final int[] ends = new int[MOST];
-        private final long[] keys = new long[MOST];
-        private final long[] bytes = new long[MOST];
-        private byte[] texts = new byte[2 * MOST];
+        private final long[] hashes = new long[MAX];
+        private final int[] ends = new int[MAX];
+        private final long[] keys = new long[MAX];
+        private final long[] bytes = new long[MAX];
+        private byte[] texts = new byte[2 * MAX];
         private int size;
 
         int start(int row) {
@@ -86,7 +86,7 @@ final class PrefixTable {
 
     /** The row for the prefix that was taken, or for what is left of it. */
     private int newRow(long wanted) {
-        if (rows.size == MOST) {
+        if (rows.size == MAX) {
             byte[] text = Arrays.copyOfRange(prefix.text, prefix.start, prefix.start + prefix.length);
             shrink();
             prefix.set(text, 0, text.length);
@@ -130,8 +130,8 @@ final class PrefixTable {
     /** Gives up small prefixes: the older ones, and if that is not enough, all. */
     private void shrink() {
         long least = total / SMALL + 1;
-        giveUp(least, MOST - SPARED, SPARED);
-        giveUp(least, MOST - SPARED, 0);
+        giveUp(least, MAX - SPARED, SPARED);
+        giveUp(least, MAX - SPARED, 0);
     }
 
     /**

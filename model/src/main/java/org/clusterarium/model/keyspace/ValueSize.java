@@ -3,7 +3,7 @@ package org.clusterarium.model.keyspace;
 /** What a reader notes of a value in an RDB file, part by part, from which {@link MemoryModel} tells its memory. Not for several threads. */
 public final class ValueSize {
     /** Longer fields do not lie beside their values. */
-    private static final int MOST_JOINT = 128;
+    private static final int MAX_JOINT = 128;
 
     private static final int NODE = 32;
     private static final long NONE = -1;
@@ -77,7 +77,7 @@ public final class ValueSize {
             return;
         }
         long both = Allocation.text(field) + Allocation.value(bytes);
-        pairMemory += both <= MOST_JOINT
+        pairMemory += both <= MAX_JOINT
                 ? Allocation.of(both)
                 : Allocation.of(Allocation.text(field) + Long.BYTES) + Allocation.of(Allocation.text(bytes));
         field = NONE;

@@ -24,7 +24,7 @@ public final class ExperimentRun {
     /** A cluster can look healthy for a moment between two troubles. */
     private static final long CALM_MICROS = 2_000_000;
     /** A node that was just started is seen by then. */
-    private static final long PATIENCE_MICROS = 10_000_000;
+    private static final long TIMEOUT_MICROS = 10_000_000;
 
     private final Experiment experiment;
     private final Supplier<List<LabNode>> nodes;
@@ -139,7 +139,7 @@ public final class ExperimentRun {
         try {
             return Optional.of(NodeReferences.resolve(step.line(), nodes.get(), now, started));
         } catch (IllegalArgumentException notThere) {
-            if (nowMicros - stepMicros < PATIENCE_MICROS) {
+            if (nowMicros - stepMicros < TIMEOUT_MICROS) {
                 return Optional.empty();
             }
             throw notThere;

@@ -19,12 +19,12 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public record TypedCommand(
         TypedLine line, BiFunction<NodeAddress, List<NodeCommand>, CompletionStage<NodeReply>> servers) {
-    private static final int MOST_REDIRECTIONS = 5;
+    private static final int MAX_REDIRECTIONS = 5;
     private static final Pattern REDIRECTION = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d+)");
 
     /** Returns what is printed. */
     public CompletionStage<String> send() {
-        return send(line.server(), line.before(), line.follows() ? MOST_REDIRECTIONS : 0)
+        return send(line.server(), line.before(), line.follows() ? MAX_REDIRECTIONS : 0)
                 .thenApply(printed -> printed.replace("\r", "").stripTrailing());
     }
 
@@ -35,7 +35,7 @@ public record TypedCommand(
     }
 
     private CompletionStage<String> follow(NodeAddress from, NodeReply reply, int redirections) {
-        Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Failure failure ? failure.message() : "");
+        Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Error failure ? failure.message() : "");
         if (reply instanceof NodeReply.Unreachable && line.command().words().equals("SHUTDOWN")) {
             // a server that obeys does not answer
             return CompletableFuture.completedStage("");

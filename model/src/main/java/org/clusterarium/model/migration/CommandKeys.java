@@ -50,7 +50,7 @@ public final class CommandKeys {
     }
 
     private static int number(List<NodeReply> fields, int position) {
-        return fields.get(position) instanceof NodeReply.Whole whole ? (int) whole.value() : 0;
+        return fields.get(position) instanceof NodeReply.Int whole ? (int) whole.value() : 0;
     }
 
     /** Whether the target can run it. */

@@ -19,7 +19,7 @@ public final class MigrationException extends RuntimeException {
     }
 
     /** The failure for an error that a server has answered to a command. */
-    public static MigrationException answered(NodeAddress server, String command, NodeReply.Failure error) {
+    public static MigrationException answered(NodeAddress server, String command, NodeReply.Error error) {
         String place = server.hostAndPort();
         return switch (error.code()) {
             case "OOM" -> new MigrationException(Notice.Kind.OUT_OF_MEMORY, place);

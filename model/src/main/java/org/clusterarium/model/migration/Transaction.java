@@ -52,8 +52,8 @@ public record Transaction(int slot, List<Write> writes) {
         private static final Set<String> NEEDING_THE_KEY =
                 Set.of("EXISTS", "HEXISTS", "PEXPIREAT", "PERSIST", "HPEXPIREAT", "HPERSIST");
 
-        private static final NodeReply ZERO = new NodeReply.Whole(0);
-        private static final NodeReply NO_SUCH_FIELD = new NodeReply.Whole(-2);
+        private static final NodeReply ZERO = new NodeReply.Int(0);
+        private static final NodeReply NO_SUCH_FIELD = new NodeReply.Int(-2);
 
         /** Whether the answer of the target shows that the key is not as it was in the source. */
         public boolean hasMissedItsKey(NodeReply reply) {

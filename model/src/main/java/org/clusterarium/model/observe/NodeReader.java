@@ -128,7 +128,7 @@ public final class NodeReader {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));
         }
-        if (nodes instanceof NodeReply.Failure failure && failure.message().contains(CLUSTER_DISABLED)) {
+        if (nodes instanceof NodeReply.Error failure && failure.message().contains(CLUSTER_DISABLED)) {
             return CompletableFuture.completedFuture(Optional.of(server(address, figures, before)));
         }
         if (!isDenied(nodes)) {
@@ -179,7 +179,7 @@ public final class NodeReader {
     }
 
     private static boolean isDenied(NodeReply reply) {
-        return reply instanceof NodeReply.Failure failure && failure.code().equals("NOPERM");
+        return reply instanceof NodeReply.Error failure && failure.code().equals("NOPERM");
     }
 
     private Optional<NodeObservation> nothing(NodeAddress address, Throwable failure) {

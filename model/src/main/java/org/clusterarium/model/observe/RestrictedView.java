@@ -38,10 +38,10 @@ final class RestrictedView {
     }
 
     private Optional<ClusterTopology> view(NodeReply shards, NodeReply slots) {
-        if (shards instanceof NodeReply.Sequence) {
+        if (shards instanceof NodeReply.Array) {
             return Optional.of(ShardReply.topology(ShardReply.parse(shards)));
         }
-        return slots instanceof NodeReply.Sequence
+        return slots instanceof NodeReply.Array
                 ? Optional.of(ClusterSlotsParser.parse(slots, address))
                 : Optional.empty();
     }

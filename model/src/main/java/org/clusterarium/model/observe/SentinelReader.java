@@ -53,7 +53,7 @@ public final class SentinelReader {
      */
     public CompletionStage<Optional<SentinelReport>> report(
             NodeAddress address, NodeAddress way, List<NodeReply> replies) {
-        if (!(replies.getFirst() instanceof NodeReply.Sequence)) {
+        if (!(replies.getFirst() instanceof NodeReply.Array)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Map<String, Map<String, String>> masters = SentinelReplyParser.masters(replies.getFirst());

@@ -33,7 +33,7 @@ final class WantedReplicas {
         fields.put(NodeInfo.WANTED_REPLICAS, wanted.getOrDefault(server, 1L).toString());
         gateway.send(server, QUESTION).thenAccept(reply -> {
             reply.parameter().ifPresent(number -> wanted.put(server, number));
-            if (reply instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
+            if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
                 forbidden.put(server, true);
             }
         });

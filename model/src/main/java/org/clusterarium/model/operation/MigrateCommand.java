@@ -22,7 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     /** Stands for the reply to keys that were not sent, because their target has just kept the source waiting. It must give a sign of life first. */
-    public static final NodeReply WITHHELD = new NodeReply.Failure("WITHHELD the target is silent");
+    public static final NodeReply WITHHELD = new NodeReply.Error("WITHHELD the target is silent");
 
     /** What MIGRATE puts before an error that comes from the target ({@code cluster.c}, migrateCommand). */
     static final String FROM_TARGET = "ERR Target instance replied with error: ";
@@ -46,11 +46,11 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
 
     /** The code of an error such as {@code MOVED}, also if the source only passes it on from the target; empty for other replies. */
     public static String errorCode(NodeReply reply) {
-        if (!(reply instanceof NodeReply.Failure error)) {
+        if (!(reply instanceof NodeReply.Error error)) {
             return "";
         }
         return isFromTarget(error)
-                ? new NodeReply.Failure(error.message().substring(FROM_TARGET.length())).code()
+                ? new NodeReply.Error(error.message().substring(FROM_TARGET.length())).code()
                 : error.code();
     }
 
@@ -112,7 +112,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     public record BatchLimits(
             int firstKeys,
             int fewKeys,
-            int mostKeys,
+            int maxKeys,
             int listedKeys,
 
             long targetMicros,
@@ -178,7 +178,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         }
 
         private BatchSize with(long wantedKeys, long wantedTimeout) {
-            return new BatchSize(limits, (int) Math.max(1, Math.min(limits.mostKeys(), wantedKeys)), (int)
+            return new BatchSize(limits, (int) Math.max(1, Math.min(limits.maxKeys(), wantedKeys)), (int)
                     Math.max(limits.leastTimeoutMillis(), Math.min(limits.mostTimeoutMillis(), wantedTimeout)));
         }
     }
@@ -192,7 +192,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         public static final BigKeys NONE = new BigKeys(Map.of());
 
         /** From here on a key is big: source and target serve no client for some 50 ms. */
-        public static final long LEAST_BYTES = 8 << 20;
+        public static final long MIN_BYTES = 8 << 20;
 
         /** Far below what was measured ({@code MoveRates}), for machines that are slow or busy with something else. */
         private static final long BYTES_PER_MILLI = 5_000;

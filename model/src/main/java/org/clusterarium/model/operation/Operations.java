@@ -104,13 +104,13 @@ public interface Operations {
     void proceed();
 
     /** Operations on this cluster whose application ended before they did, the newest first. */
-    CompletionStage<List<UnfinishedOperation>> left();
+    CompletionStage<List<UnfinishedOperation>> unfinished();
 
     /** Goes on with one that was left. */
-    CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace);
+    CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace);
 
     /** Takes one that was left back, as far as there is a way. */
-    CompletionStage<OperationProgress> rollBackLeft(String id, OperationPace pace);
+    CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace);
 
     /** Counts one that was left as cancelled; takes nothing away but copies of keys that did not move. */
     CompletionStage<Void> leave(String id);

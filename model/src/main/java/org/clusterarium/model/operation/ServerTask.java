@@ -45,7 +45,7 @@ public record ServerTask(
 
     /** All tasks of a reply, in its order: the newest first; none if the server knows none, as after its restart. */
     public static List<ServerTask> list(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence tasks
+        return reply instanceof NodeReply.Array tasks
                 ? tasks.items().stream().map(ServerTask::of).toList()
                 : List.of();
     }
@@ -97,7 +97,7 @@ public record ServerTask(
 
     private static Map<String, String> fields(NodeReply item) {
         Map<String, String> fields = new TreeMap<>();
-        if (item instanceof NodeReply.Sequence pairs) {
+        if (item instanceof NodeReply.Array pairs) {
             for (int i = 0; i + 1 < pairs.items().size(); i += 2) {
                 fields.put(text(pairs.items().get(i)), text(pairs.items().get(i + 1)));
             }
@@ -106,7 +106,7 @@ public record ServerTask(
     }
 
     private static String text(NodeReply reply) {
-        return reply instanceof NodeReply.Whole whole
+        return reply instanceof NodeReply.Int whole
                 ? Long.toString(whole.value())
                 : reply.text().orElse("");
     }

@@ -179,12 +179,12 @@ public final class SlotMigration {
             // after BUSYKEY: finds a key that both ends have
             case LIST_LEFT -> List.of(listKeys(source, database, most));
             case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + most));
-            case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MOST_KEYS + 1));
+            case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MAX_KEYS + 1));
             case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
             // A relay without a reply may still wait at the source, until that has answered twice.
             // The answer is ASK if the slot was released.
             case PROBE, PROBE_AGAIN -> to(source, NodeCommand.ofKey("EXISTS", listed.getFirst()));
-            case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MOST_KEYS));
+            case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MAX_KEYS));
             case DROP_COPIES -> to(target, SlotRelay.drop(listed).toArray(NodeCommand[]::new));
             case DONE, FAILED -> List.of();
         };
@@ -232,8 +232,8 @@ public final class SlotMigration {
             default -> false;
         };
         // what is no list must never count as an empty one
-        NodeReply answer = isList && reply.isOk() && !(reply instanceof NodeReply.Sequence)
-                ? new NodeReply.Failure("CLUSTER GETKEYSINSLOT answered with something else than a list")
+        NodeReply answer = isList && reply.isOk() && !(reply instanceof NodeReply.Array)
+                ? new NodeReply.Error("CLUSTER GETKEYSINSLOT answered with something else than a list")
                 : reply;
         if (phase != Phase.LIST) {
             settle(answer);
@@ -296,7 +296,7 @@ public final class SlotMigration {
             case OPEN_TARGET -> phase = mayRelay ? Phase.LIST_FEW : Phase.OPEN_SOURCE;
             case LIST_FEW -> {
                 listed = answer.texts();
-                boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MOST_KEYS;
+                boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MAX_KEYS;
                 phase = isFew && options.bigKeys().spares(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
             }
             case RELAY -> relayed(outcome, Phase.OPEN_SOURCE);

@@ -168,7 +168,7 @@ public final class ClusterNodesParser {
      */
     public static final class KnownNodeLines {
         /** Enough for a thousand nodes in several states. */
-        private static final int MOST_CHARACTERS = 1_000_000;
+        private static final int MAX_CHARACTERS = 1_000_000;
 
         private static final int WORDS_BEFORE_TIMES = 4;
 
@@ -209,7 +209,7 @@ public final class ClusterNodesParser {
 
         private ClusterNode remember(String key, ClusterNode node) {
             characters += key.length();
-            if (characters > MOST_CHARACTERS) {
+            if (characters > MAX_CHARACTERS) {
                 known.clear();
                 characters = key.length();
             }

@@ -66,10 +66,10 @@ public record FieldReader(String what, int line) {
     }
 
     List<NodeReply> items(String name, @Nullable NodeReply reply) {
-        if (reply instanceof NodeReply.Sequence sequence) {
+        if (reply instanceof NodeReply.Array sequence) {
             return sequence.items();
         }
-        if (reply instanceof NodeReply.Failure failure) {
+        if (reply instanceof NodeReply.Error failure) {
             throw malformed("the node answered with an error: " + failure.message());
         }
         throw malformed(name + " is missing or not an array");
@@ -90,7 +90,7 @@ public record FieldReader(String what, int line) {
     }
 
     long number(String name, @Nullable NodeReply reply) {
-        if (reply instanceof NodeReply.Whole whole) {
+        if (reply instanceof NodeReply.Int whole) {
             return whole.value();
         }
         if (reply instanceof NodeReply.Text text) {

@@ -71,7 +71,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
         private static final int HOT_PERCENT = 10;
 
         /** From this part on, a slot that stays is. */
-        private static final int MOST_PERCENT = 50;
+        private static final int MAX_PERCENT = 50;
 
         /**
          * The reason for a move of a master that keeps some load.
@@ -86,7 +86,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
             if (isHot(load.at(moving), carried, owned, HOT_PERCENT)) {
                 return of(move, Cause.HOT_SLOT, moving, percent(load.at(moving), carried));
             }
-            if (!kept.isEmpty() && isHot(load.at(staying), carried, owned, MOST_PERCENT)) {
+            if (!kept.isEmpty() && isHot(load.at(staying), carried, owned, MAX_PERCENT)) {
                 return of(move, Cause.HOT_SLOT_STAYS, staying, percent(load.at(staying), carried));
             }
             return of(move, Cause.ABOVE_SHARE, 0, 0);

@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 final class Balancer {
     /** Steps with single slots: far more than a cluster needs, so that the search ends in any case. */
-    private static final int MOST_REFINEMENTS = 4_096;
+    private static final int MAX_REFINEMENTS = 4_096;
 
     private final List<NodeId> nodes;
     private final SlotLoad load;
@@ -143,7 +143,7 @@ final class Balancer {
 
     private void refine(long tolerance) {
         boolean[] stuck = new boolean[surplus.length];
-        for (int i = 0; i < MOST_REFINEMENTS; i++) {
+        for (int i = 0; i < MAX_REFINEMENTS; i++) {
             int source = extreme(1, stuck);
             int target = extreme(-1, new boolean[surplus.length]);
             if (source < 0 || target < 0 || Math.max(surplus[source], -surplus[target]) <= tolerance) {

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 final class BufferRepair {
     /** The default of servers for replicas: 256 MB. */
-    private static final long USUAL_BYTES = 256L << 20;
+    private static final long DEFAULT_BYTES = 256L << 20;
 
     private final List<PlanStep> steps = new ArrayList<>();
     private final List<Reason> left = new ArrayList<>();
@@ -54,7 +54,7 @@ final class BufferRepair {
 
     /** Room for as much as the master holds, which clients hardly write during one copy, and for twice as much as was too little. */
     private static PlanStep raised(NodeId node, ReplicaBuffer buffer, long data) {
-        long room = Math.max(Math.max(USUAL_BYTES, data), 2 * buffer.bytes());
+        long room = Math.max(Math.max(DEFAULT_BYTES, data), 2 * buffer.bytes());
         return new PlanStep.Configure(
                 node, ConfigurationCheck.OUTPUT_LIMIT, "replica " + room + " " + room + " 60", buffer.text());
     }

@@ -424,7 +424,7 @@ public enum PlanObstacle {
     }
 
     /** The English sentence with the facts in their places, ids of nodes in full. */
-    String with(Object... facts) {
+    public String with(Object... facts) {
         String text = sentence;
         for (int i = 0; i < facts.length; i++) {
             text = text.replace("{" + i + "}", words(facts[i]));
@@ -449,7 +449,7 @@ public enum PlanObstacle {
     }
 
     /** The English sentence with the places of the facts. */
-    String sentence() {
+    public String sentence() {
         return sentence;
     }
 }

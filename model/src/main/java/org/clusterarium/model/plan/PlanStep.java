@@ -216,12 +216,12 @@ public sealed interface PlanStep {
 
     /**
      * Wait until clients ask a master no more for slots that it gave away. As long as it is a member it answers them MOVED; after its reset it would answer
-     * CLUSTERDOWN. Lasts {@link #MOST_PATIENCE_SECONDS} at most.
+     * CLUSTERDOWN. Lasts {@link #MAX_TIMEOUT_SECONDS} at most.
      */
     @WireName("AwaitClients")
     record AwaitClients(NodeId node) implements Passive {
         /** Clients that still have an old slot map then are not waited for. */
-        public static final int MOST_PATIENCE_SECONDS = 30;
+        public static final int MAX_TIMEOUT_SECONDS = 30;
     }
 
     /**

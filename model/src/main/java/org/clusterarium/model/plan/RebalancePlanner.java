@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class RebalancePlanner {
     /** A plan must take away at least this part of what masters have above their shares. */
-    private static final double LEAST_RELIEF = 0.1;
+    private static final double MIN_RELIEF = 0.1;
 
     private RebalancePlanner() {}
 
@@ -55,7 +55,7 @@ public final class RebalancePlanner {
                 proposal.balance().reasons().stream().anyMatch(reason -> reason.cause() == MoveReason.Cause.DRAINED);
         long before = surplus(proposal, Balance.Load::before);
         long relief = before - surplus(proposal, Balance.Load::after);
-        if (!proposal.moves().isEmpty() && !isDrained && relief < before * LEAST_RELIEF) {
+        if (!proposal.moves().isEmpty() && !isDrained && relief < before * MIN_RELIEF) {
             int slot = MoveReason.heaviest(proposal.load(), SlotSet.ALL);
             int percent = proposal.balance().percent(proposal.load().at(slot));
             throw new RefusedException(PlanObstacle.ONE_HOT_SLOT, Integer.toString(slot), percent);

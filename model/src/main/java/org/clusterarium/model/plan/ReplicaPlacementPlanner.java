@@ -18,10 +18,10 @@ import org.clusterarium.model.topology.SlotRange;
  */
 public final class ReplicaPlacementPlanner {
     /** Fewer masters cannot survive the loss of one: two are no majority of two. */
-    public static final int LEAST_MASTERS = 3;
+    public static final int MIN_MASTERS = 3;
 
     /** Most nodes of one plan; the cluster specification recommends at most 1000. */
-    public static final int MOST_NODES = 4_096;
+    public static final int MAX_NODES = 4_096;
 
     private ReplicaPlacementPlanner() {}
 
@@ -50,12 +50,12 @@ public final class ReplicaPlacementPlanner {
         if (replicas < 0) {
             throw new RefusedException(PlanObstacle.NEGATIVE_REPLICAS, replicas);
         }
-        long needed = LEAST_MASTERS * (replicas + 1L);
+        long needed = MIN_MASTERS * (replicas + 1L);
         if (nodes.size() < needed) {
-            throw new RefusedException(PlanObstacle.TOO_FEW_NODES, LEAST_MASTERS, replicas, needed, nodes.size());
+            throw new RefusedException(PlanObstacle.TOO_FEW_NODES, MIN_MASTERS, replicas, needed, nodes.size());
         }
-        if (nodes.size() > MOST_NODES) {
-            throw new RefusedException(PlanObstacle.TOO_MANY_NODES, MOST_NODES, nodes.size());
+        if (nodes.size() > MAX_NODES) {
+            throw new RefusedException(PlanObstacle.TOO_MANY_NODES, MAX_NODES, nodes.size());
         }
         if (nodes.stream().map(node -> node.address().hostAndPort()).distinct().count() < nodes.size()) {
             throw new RefusedException(PlanObstacle.NAMED_TWICE);

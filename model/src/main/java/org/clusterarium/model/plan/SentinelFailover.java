@@ -57,7 +57,7 @@ final class SentinelFailover {
 
     /** The replica that Sentinels would choose among some. */
     Optional<ClusterNode> heir(ClusterPicture picture, Predicate<ClusterNode> filter) {
-        return Stream.concat(group.heirs().stream().map(ReplicaReport::instance), Stream.of(group.instance()))
+        return Stream.concat(group.promotableReplicas().stream().map(ReplicaReport::instance), Stream.of(group.instance()))
                 .map(SentinelFailover::idOf)
                 .filter(id -> !id.equals(former))
                 .flatMap(id -> picture.topology().node(id).stream())
@@ -92,7 +92,7 @@ final class SentinelFailover {
 
     /** Whether its priority decides; equal ones leave it to the data, which change all the time. */
     private boolean isFirstChoice(NodeId replica) {
-        List<ReplicaReport> heirs = group.heirs();
+        List<ReplicaReport> heirs = group.promotableReplicas();
         return idOf(group.instance()).equals(former)
                 && !heirs.isEmpty()
                 && idOf(heirs.getFirst().instance()).equals(replica)

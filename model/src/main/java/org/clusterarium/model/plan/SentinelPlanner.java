@@ -65,7 +65,7 @@ public final class SentinelPlanner {
             if (!isCalm) {
                 throw new RefusedException(PlanObstacle.NO_RESET_NOW, name);
             }
-            int replicas = (int) one.master().heirs().stream().filter(stays).count();
+            int replicas = (int) one.master().promotableReplicas().stream().filter(stays).count();
             steps.add(new SentinelStep.Reset(name, one.sentinel().address(), opinions.size() - 1, replicas));
         }
         return steps;
@@ -126,7 +126,7 @@ public final class SentinelPlanner {
 
     /** The steps wait for replicas that can take over, so one with priority 0 must not count. */
     private static int usableReplicas(MasterReport master) {
-        return master.heirs().size();
+        return master.promotableReplicas().size();
     }
 
     /**

@@ -30,17 +30,17 @@ public record MoveRates(
 
     private static final double PARTS_BYTES_PER_MILLI = 27_000;
 
-    private static final int LEAST_SLOTS = 100;
-    private static final long LEAST_MILLIS = 500;
+    private static final int MIN_SLOTS = 100;
+    private static final long MIN_MILLIS = 500;
     /** The fixed time of every operation: asking before it, and waiting until all agree after it. */
     private static final long BEGINNING_AND_END_MILLIS = 300;
 
-    private static final double MOST_FACTOR = 50;
+    private static final double MAX_FACTOR = 50;
 
     /** Busy servers were seen to take so many times as long as idle ones. */
     private static final int SLOWER_WHEN_BUSY = 10;
 
-    private static final long LEAST_GUESS_MILLIS = 1_000;
+    private static final long MIN_GUESS_MILLIS = 1_000;
 
     public static MoveRates of(DeploymentKind kind) {
         return kind == DeploymentKind.EMBEDDED_LAB ? LAB : DEFAULT;
@@ -63,10 +63,10 @@ public record MoveRates(
      */
     public MoveRates after(int slots, long keys, long millis) {
         double expected = slots * millisPerSlot + keys * 1_000 / keysPerSecond;
-        if (slots < LEAST_SLOTS || millis < LEAST_MILLIS || expected <= 0) {
+        if (slots < MIN_SLOTS || millis < MIN_MILLIS || expected <= 0) {
             return this;
         }
-        double factor = Math.clamp((millis - BEGINNING_AND_END_MILLIS) / expected, 1.0 / MOST_FACTOR, MOST_FACTOR);
+        double factor = Math.clamp((millis - BEGINNING_AND_END_MILLIS) / expected, 1.0 / MAX_FACTOR, MAX_FACTOR);
         return new MoveRates(
                 keysPerSecond / factor, bytesPerSecond / factor, millisPerSlot * factor, allKeysPerSecond, true);
     }
@@ -83,7 +83,7 @@ public record MoveRates(
      * @param isMeasured as {@link #isMeasured()}
      */
     static Estimate estimate(long millis, boolean isMeasured) {
-        long least = Math.max(LEAST_GUESS_MILLIS, millis);
+        long least = Math.max(MIN_GUESS_MILLIS, millis);
         return isMeasured ? new Estimate(millis, millis) : new Estimate(least, least * SLOWER_WHEN_BUSY);
     }
 

@@ -43,7 +43,7 @@ final class RiskAssessor {
     private static final int HEAVY_TIMES_AVERAGE = 20;
 
     /** More than this many heavy slots are not named one by one. */
-    private static final int MOST_HEAVY_SLOTS = 20;
+    private static final int MAX_HEAVY_SLOTS = 20;
 
     private final Plan plan;
     private final ClusterPicture picture;
@@ -154,7 +154,7 @@ final class RiskAssessor {
         }
         int before = picture.topology().owners().size();
         int masters = after.owners().size();
-        if (masters < ReplicaPlacementPlanner.LEAST_MASTERS && masters < before) {
+        if (masters < ReplicaPlacementPlanner.MIN_MASTERS && masters < before) {
             risks.add(new Risk.FewMasters(masters));
         }
     }
@@ -208,7 +208,7 @@ final class RiskAssessor {
                     .forEach(slot -> found.add(new Risk.HeavySlot(move, slot, load.at(slot))));
         }
         found.sort(Comparator.comparing(Risk.HeavySlot::bytes).reversed());
-        risks.addAll(found.subList(0, Math.min(found.size(), MOST_HEAVY_SLOTS)));
+        risks.addAll(found.subList(0, Math.min(found.size(), MAX_HEAVY_SLOTS)));
     }
 
     /** Risks of single kinds of steps, beside those that follow from what the plan changes. */

@@ -25,7 +25,7 @@ final class SettingRisks {
     private static final String NO_EVICTION = "noeviction";
 
     /** A fork for a snapshot can stop a large server for so long. */
-    private static final long USUAL_PAUSE_MILLIS = 1_000;
+    private static final long TYPICAL_PAUSE_MILLIS = 1_000;
 
     private final Plan plan;
     private final ClusterPicture picture;
@@ -193,7 +193,7 @@ final class SettingRisks {
     private Optional<SettingEffect> nodeTimeout(long millis) {
         return steps().count() < picture.topology().memberCount()
                 ? Optional.of(SettingEffect.TIMEOUTS_DIFFER)
-                : when(millis < USUAL_PAUSE_MILLIS, SettingEffect.TIMEOUT_SHORT);
+                : when(millis < TYPICAL_PAUSE_MILLIS, SettingEffect.TIMEOUT_SHORT);
     }
 
     /** Since Redis 6.0, both links to each other node count. */

@@ -23,7 +23,7 @@ public final class RecordingCodec {
             new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000));
 
     /** In all snapshots together: a small file can describe so many changes that they fill the memory. */
-    private static final long MOST_NODES = 50_000_000;
+    private static final long MAX_NODES = 50_000_000;
 
     /** A {@link Recording} as it is written. */
     public record Saved(
@@ -122,7 +122,7 @@ public final class RecordingCodec {
             }
             ClusterTopology topology = moment.topology().after(before.topology());
             nodes += topology == before.topology() ? 0 : topology.nodes().size();
-            if (nodes > MOST_NODES) {
+            if (nodes > MAX_NODES) {
                 throw new MalformedTextException("Recording", 1, "too many nodes in all its snapshots");
             }
             before = with(moment.rest(), topology, views);

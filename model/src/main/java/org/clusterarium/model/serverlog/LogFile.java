@@ -20,7 +20,7 @@ public final class LogFile {
     /** What rotation and compression add to a name. */
     private static final Pattern ROTATED = Pattern.compile("(?:[-.]\\d+|\\.gz)+$");
 
-    private static final int MOST_NODES = 10_000;
+    private static final int MAX_NODES = 10_000;
 
     private final String name;
     private final String unrotated;
@@ -72,7 +72,7 @@ public final class LogFile {
         if (found.isPresent()) {
             written++;
             add(found.get());
-        } else if (nodes.size() < MOST_NODES && NODE.matcher(line).matches()) {
+        } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
             nodes.add(line);
         }
     }

@@ -14,7 +14,7 @@ final class LogLineReader {
     private static final long ZONE_MICROS = 900_000_000L;
 
     private static final int LONGEST_PREFIX = 400;
-    private static final int MOST_PLACES = 10_000;
+    private static final int MAX_PLACES = 10_000;
     private static final String MESSAGE = " message=\"";
 
     private final WrittenTime time = new WrittenTime();
@@ -97,7 +97,7 @@ final class LogLineReader {
     }
 
     private String place(String prefix) {
-        if (places.size() > MOST_PLACES) {
+        if (places.size() > MAX_PLACES) {
             places.clear();
         }
         return places.computeIfAbsent(prefix, LogLineReader::names);

@@ -31,7 +31,7 @@ import org.clusterarium.model.trace.TraceEvent;
 public final class LoggedSentinels {
     private static final Pattern VERDICT = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
     private static final Pattern PEER = Pattern.compile("sentinel ([0-9a-f]{40}) (\\S+) (\\d{1,5}) @ .*");
-    private static final int USUAL_PORT = 26_379;
+    private static final int DEFAULT_PORT = 26_379;
     private static final long FAILOVER_TIMEOUT_MILLIS = 180_000;
     private static final int PRIORITY = 100;
 
@@ -99,7 +99,7 @@ public final class LoggedSentinels {
                 .toList();
         for (NodeId writer : writers) {
             if (all.size() < writers.size()) {
-                all.putIfAbsent(writer, new NodeAddress("sentinel" + (all.size() + 1), USUAL_PORT, 0));
+                all.putIfAbsent(writer, new NodeAddress("sentinel" + (all.size() + 1), DEFAULT_PORT, 0));
             }
         }
         return all;

@@ -79,7 +79,7 @@ public record FailoverOutlook(
         boolean isUnderWay = opinions.stream()
                 .map(one -> one.master().failoverState())
                 .anyMatch(state -> !state.isEmpty()
-                        && !(BEFORE_CHOICE.contains(state) && master.heirs().isEmpty()));
+                        && !(BEFORE_CHOICE.contains(state) && master.promotableReplicas().isEmpty()));
         Map<NodeAddress, ReplicaFitness> unfit = new LinkedHashMap<>();
         for (ReplicaReport replica : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(replica, master);
@@ -127,7 +127,7 @@ public record FailoverOutlook(
         } else if (master.replicas().isEmpty()) {
             return Hindrance.NO_REPLICA;
         }
-        return master.heirs().isEmpty() ? Hindrance.NO_FIT_REPLICA : ofOrders(master, reports);
+        return master.promotableReplicas().isEmpty() ? Hindrance.NO_FIT_REPLICA : ofOrders(master, reports);
     }
 
     /** The worst that can become of the order to take over. */

@@ -76,8 +76,8 @@ public record MasterReport(
     }
 
     /** Replicas that this Sentinel could promote, its first choice first. */
-    public List<ReplicaReport> heirs() {
-        return ReplicaFitness.heirs(this);
+    public List<ReplicaReport> promotableReplicas() {
+        return ReplicaFitness.promotableReplicas(this);
     }
 
     /** Itself, and the Sentinels that it reaches. */

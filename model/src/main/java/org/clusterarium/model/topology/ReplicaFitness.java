@@ -57,7 +57,7 @@ public enum ReplicaFitness {
     }
 
     /** All that could take over, the first choice first. */
-    static List<ReplicaReport> heirs(MasterReport master) {
+    static List<ReplicaReport> promotableReplicas(MasterReport master) {
         return master.replicas().stream()
                 .filter(replica -> of(replica, master) == FIT)
                 .sorted(ORDER)
@@ -69,7 +69,7 @@ public enum ReplicaFitness {
      * bytes more say nothing.
      */
     static List<ReplicaReport> firstChoices(MasterReport master) {
-        List<ReplicaReport> heirs = heirs(master);
+        List<ReplicaReport> heirs = promotableReplicas(master);
         return heirs.stream()
                 .filter(heir -> heir == heirs.get(0)
                         || heir.priority() == heirs.get(0).priority()

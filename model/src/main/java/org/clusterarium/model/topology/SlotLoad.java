@@ -8,7 +8,7 @@ public final class SlotLoad {
     public static final SlotLoad UNIFORM = uniform();
 
     /** Most that one slot may weigh: sums over all slots cannot overflow. */
-    public static final long MOST_PER_SLOT = 1L << 48;
+    public static final long MAX_PER_SLOT = 1L << 48;
 
     /** {@code sums[i]} is the weight of the slots below {@code i}. */
     private final long[] sums;
@@ -18,7 +18,7 @@ public final class SlotLoad {
     }
 
     /**
-     * @param perSlot 16384 values from 0 to {@link #MOST_PER_SLOT}
+     * @param perSlot 16384 values from 0 to {@link #MAX_PER_SLOT}
      * @throws IllegalArgumentException for any other array
      */
     public static SlotLoad of(long[] perSlot) {
@@ -27,7 +27,7 @@ public final class SlotLoad {
         }
         long[] sums = new long[HashSlot.COUNT + 1];
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
-            if (perSlot[slot] < 0 || perSlot[slot] > MOST_PER_SLOT) {
+            if (perSlot[slot] < 0 || perSlot[slot] > MAX_PER_SLOT) {
                 throw new IllegalArgumentException("Load of slot " + slot + " out of range: " + perSlot[slot]);
             }
             sums[slot + 1] = sums[slot] + perSlot[slot];

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An immutable set of hash slots. */
 public final class SlotSet {
-    private static final int MOST_CHARACTERS = 200_000;
+    private static final int MAX_CHARACTERS = 200_000;
 
     public static final SlotSet EMPTY = new SlotSet(new BitSet());
     public static final SlotSet ALL = of(new SlotRange(0, HashSlot.COUNT - 1));
@@ -153,7 +153,7 @@ public final class SlotSet {
      */
     public static SlotSet parse(String text) {
         List<SlotRange> ranges = new ArrayList<>();
-        String bounded = text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) : text;
+        String bounded = text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
         for (String word : bounded.replace('–', '-').strip().split("[\\s,;，；]+")) {
             if (!word.isEmpty()) {
                 ranges.add(range(word));

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param master that master; empty if it is the sender
  * @param offset replication offset of the sender, in bytes
  * @param gossip entries about other nodes
- * @param named the nodes of the first entries, at most {@link #MOST_NAMED}
+ * @param named the nodes of the first entries, at most {@link #MAX_NAMED}
  * @param suspected nodes that it reports as PFAIL
  * @param failed nodes that it reports as FAIL
  */
@@ -28,7 +28,7 @@ public record BusContent(
         List<NodeId> suspected,
         List<NodeId> failed) {
     /** As many as a heartbeat has in a cluster of fewer than 40 nodes. */
-    public static final int MOST_NAMED = 3;
+    public static final int MAX_NAMED = 3;
 
     public BusContent {
         named = List.copyOf(named);

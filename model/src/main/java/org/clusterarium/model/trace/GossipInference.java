@@ -25,7 +25,7 @@ import org.clusterarium.model.trace.TraceEvent.Evidence;
  */
 public final class GossipInference {
     /** Most messages concluded from one poll: the latest are kept. */
-    static final int MOST_PER_POLL = 1_000;
+    static final int MAX_PER_POLL = 1_000;
 
     /** How long a message is taken to travel, in microseconds: it is not measured. */
     static final long FLIGHT_MICROS = 500;
@@ -81,7 +81,7 @@ public final class GossipInference {
             }
         }
         messages.sort(Comparator.comparingLong(BusTraffic::timeMicros));
-        return List.copyOf(messages.subList(Math.max(0, messages.size() - MOST_PER_POLL), messages.size()));
+        return List.copyOf(messages.subList(Math.max(0, messages.size() - MAX_PER_POLL), messages.size()));
     }
 
     private static void adjustClock(Known before, Testimony testimony) {

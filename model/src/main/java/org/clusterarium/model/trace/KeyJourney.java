@@ -17,7 +17,7 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
     public static final long LEG_MICROS = 900_000;
 
     /** The direction of a leg. */
-    public enum Way {
+    public enum Direction {
         /** From the client to the slot of the key. */
         TO_SLOT,
         TO_NODE,
@@ -25,7 +25,7 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
     }
 
     /** @param hop the command, with its answer if it has one */
-    public record Leg(Way way, KeyCommand hop, long leavesMicros) {
+    public record Leg(Direction way, KeyCommand hop, long leavesMicros) {
         public long arrivesMicros() {
             return leavesMicros + LEG_MICROS;
         }
@@ -36,17 +36,17 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
         List<Leg> legs = new ArrayList<>();
         long startMicros = trail.hops().getFirst().sentMicros();
         if (hasSlots) {
-            legs.add(new Leg(Way.TO_SLOT, trail.hops().getFirst().latest(), startMicros));
+            legs.add(new Leg(Direction.TO_SLOT, trail.hops().getFirst().latest(), startMicros));
         }
         for (KeyTrail.Hop hop : trail.hops()) {
             KeyCommand latest = hop.latest();
             legs.add(new Leg(
-                    Way.TO_NODE,
+                    Direction.TO_NODE,
                     latest,
                     legs.isEmpty() ? startMicros : legs.getLast().arrivesMicros()));
             if (latest.reply() != KeyReply.PENDING) {
                 legs.add(new Leg(
-                        Way.TO_CLIENT,
+                        Direction.TO_CLIENT,
                         latest,
                         Math.max(latest.timeMicros(), legs.getLast().arrivesMicros())));
             }

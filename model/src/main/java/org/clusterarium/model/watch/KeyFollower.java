@@ -94,16 +94,16 @@ public final class KeyFollower {
     private static KeyReply kind(NodeCommand command, NodeReply reply) {
         return switch (reply) {
             case NodeReply.Unreachable lost -> KeyReply.UNANSWERED;
-            case NodeReply.Failure it when it.code().equals("MOVED") -> KeyReply.MOVED;
-            case NodeReply.Failure it when it.code().equals("ASK") -> KeyReply.ASK;
-            case NodeReply.Failure it -> KeyReply.REFUSED;
-            case NodeReply.Nothing nil -> KeyReply.NIL;
+            case NodeReply.Error it when it.code().equals("MOVED") -> KeyReply.MOVED;
+            case NodeReply.Error it when it.code().equals("ASK") -> KeyReply.ASK;
+            case NodeReply.Error it -> KeyReply.REFUSED;
+            case NodeReply.Nil nil -> KeyReply.NIL;
             default -> command.name().equals("GET") ? KeyReply.VALUE : KeyReply.DONE;
         };
     }
 
     private static String text(KeyReply kind, NodeReply reply) {
-        if (reply instanceof NodeReply.Failure failure) {
+        if (reply instanceof NodeReply.Error failure) {
             return failure.message();
         }
         return kind == KeyReply.VALUE ? value(reply).orElse("") : "";

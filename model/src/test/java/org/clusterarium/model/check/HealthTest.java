@@ -133,6 +133,6 @@ class HealthTest {
     }
 
     private static Health judge(List<Finding> findings) {
-        return Health.of(findings, Health.Circumstances.USUAL);
+        return Health.of(findings, Health.Circumstances.DEFAULT);
     }
 }

@@ -23,7 +23,7 @@ class ReplicaSettingCheckTest {
     /** SHA-256 of "secret". */
     private static final String HASH = "#2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
 
-    private static final NodeReply DENIED = new NodeReply.Failure("NOPERM");
+    private static final NodeReply DENIED = new NodeReply.Error("NOPERM");
 
     private final SecretLabels labels = new SecretLabels();
 
@@ -153,7 +153,7 @@ class ReplicaSettingCheckTest {
                 texts("masterauth", sent),
                 texts(),
                 texts("requirepass", wanted),
-                new NodeReply.Failure("ERR unknown command"));
+                new NodeReply.Error("ERR unknown command"));
     }
 
     private Map<String, String> login(String sent, String user, String wanted, NodeReply rules) {
@@ -165,7 +165,7 @@ class ReplicaSettingCheckTest {
     }
 
     private static NodeReply texts(String... items) {
-        return new NodeReply.Sequence(
+        return new NodeReply.Array(
                 Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList());
     }
 

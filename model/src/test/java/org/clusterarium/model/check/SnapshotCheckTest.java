@@ -149,7 +149,7 @@ class SnapshotCheckTest {
     }
 
     private static HealthState state(List<Finding> findings) {
-        return Health.of(findings, Health.Circumstances.USUAL).state();
+        return Health.of(findings, Health.Circumstances.DEFAULT).state();
     }
 
     /** Outside a cluster, a master lists only replicas that are linked. */

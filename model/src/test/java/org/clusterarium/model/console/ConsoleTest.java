@@ -57,10 +57,10 @@ class ConsoleTest {
     }
 
     private static NodeReply list(Object... items) {
-        return new NodeReply.Sequence(Stream.of(items)
+        return new NodeReply.Array(Stream.of(items)
                 .map(item -> switch (item) {
                     case NodeReply reply -> reply;
-                    case Integer number -> new NodeReply.Whole(number);
+                    case Integer number -> new NodeReply.Int(number);
                     default -> NodeReply.Text.of(item.toString());
                 })
                 .toList());
@@ -135,7 +135,7 @@ class ConsoleTest {
 
     @Test
     void repliesLookAsInRedisCli() {
-        NodeReply reply = list("a\"b\u001b", list(1, list()), new NodeReply.Nothing());
+        NodeReply reply = list("a\"b\u001b", list(1, list()), new NodeReply.Nil());
         assertThat(ReplyText.of(reply))
                 .isEqualTo("1) \"a\\\"b\\x1b\"\n2) 1) (integer) 1\n   2) (empty array)\n3) (nil)");
         assertThat(ReplyText.of(NodeReply.Text.of("# Server\r\nport:1"))).isEqualTo("# Server\r\nport:1");

@@ -178,7 +178,7 @@ class CommandPolicyTest {
         List<NodeReply> reply =
                 Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList();
         return SecretParameters.masked(
-                        List.of(new NodeReply.Sequence(reply)), List.of(command(line)), new SecretLabels())
+                        List.of(new NodeReply.Array(reply)), List.of(command(line)), new SecretLabels())
                 .getFirst()
                 .items()
                 .stream()
@@ -226,20 +226,20 @@ class CommandPolicyTest {
     }
 
     private static List<String> slow(String... words) {
-        NodeReply entry = new NodeReply.Sequence(List.of(
-                new NodeReply.Whole(1),
-                new NodeReply.Whole(2),
-                new NodeReply.Whole(3),
-                new NodeReply.Sequence(
+        NodeReply entry = new NodeReply.Array(List.of(
+                new NodeReply.Int(1),
+                new NodeReply.Int(2),
+                new NodeReply.Int(3),
+                new NodeReply.Array(
                         Stream.of(words).<NodeReply>map(NodeReply.Text::of).toList())));
         NodeReply shown = SecretParameters.masked(
-                        List.of(new NodeReply.Sequence(List.of(entry))),
+                        List.of(new NodeReply.Array(List.of(entry))),
                         List.of(NodeCommand.of("SLOWLOG", "GET", "10")),
                         new SecretLabels())
                 .getFirst();
-        NodeReply.Sequence first =
-                (NodeReply.Sequence) ((NodeReply.Sequence) shown).items().getFirst();
-        return ((NodeReply.Sequence) first.items().get(3))
+        NodeReply.Array first =
+                (NodeReply.Array) ((NodeReply.Array) shown).items().getFirst();
+        return ((NodeReply.Array) first.items().get(3))
                 .items().stream().map(word -> word.text().orElseThrow()).toList();
     }
 

@@ -25,7 +25,7 @@ class RespReaderTest {
     }
 
     private static NodeReply list(NodeReply... items) {
-        return new NodeReply.Sequence(List.of(items));
+        return new NodeReply.Array(List.of(items));
     }
 
     @Test
@@ -41,12 +41,12 @@ class RespReaderTest {
             assertThat(replies)
                     .containsExactly(
                             NodeReply.Text.OK,
-                            new NodeReply.Failure("ERR no"),
-                            new NodeReply.Whole(-42),
+                            new NodeReply.Error("ERR no"),
+                            new NodeReply.Int(-42),
                             NodeReply.Text.of("he\r\no"),
-                            new NodeReply.Nothing(),
-                            list(new NodeReply.Whole(1), list(NodeReply.Text.of("")), list()),
-                            new NodeReply.Nothing());
+                            new NodeReply.Nil(),
+                            list(new NodeReply.Int(1), list(NodeReply.Text.of("")), list()),
+                            new NodeReply.Nil());
             assertThat(reader.position()).isEqualTo((long) slice * STREAM.length());
         }
     }

@@ -30,8 +30,8 @@ class NotificationPolicyTest {
 
     private List<String> at(int second, HealthState state, Incident incident) {
         DeploymentSnapshot now = Sample.snapshot(second * SECOND, Sample.healthy());
-        Standing standing =
-                new Standing(new Health(state, List.of(), List.of()), allowance, false, OptionalLong.empty());
+        HealthVerdict standing =
+                new HealthVerdict(new Health(state, List.of(), List.of()), allowance, false, OptionalLong.empty());
         return policy
                 .next(new DeploymentStatus(
                         "orders",

@@ -52,7 +52,7 @@ class IncidentTrackerTest {
             ClusterHealth health = new ClusterHealth(isClusterOk, topology.coveredSlots(), 1);
             tracker.note(
                     new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE),
-                    Health.of(findings, Health.Circumstances.USUAL));
+                    Health.of(findings, Health.Circumstances.DEFAULT));
         }
         return change;
     }
@@ -205,7 +205,7 @@ class IncidentTrackerTest {
         findings = List.of();
         long until = poll(10);
 
-        assertThat(only().facts()).containsExactly(new IncidentFact.Found(since, RISK, OptionalLong.of(until)));
+        assertThat(only().facts()).containsExactly(new IncidentFact.NewFinding(since, RISK, OptionalLong.of(until)));
         assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
         assertThat(only().isResolved()).isTrue();
     }

@@ -14,7 +14,7 @@ class ClientListTest {
         return ClientSample.parse(
                 NODE,
                 List.of(
-                        new NodeReply.Whole(1),
+                        new NodeReply.Int(1),
                         NodeReply.Text.of(calls),
                         NodeReply.Text.of(String.join("\n", clients))));
     }

@@ -70,7 +70,7 @@ class HotKeysTest {
                         """));
 
         HotKeys keys =
-                new HotKeys(HotKeys.Way.MONITOR, HotKey.of(NODE, sample(100, 10_000), Duration.ofSeconds(1), clients));
+                new HotKeys(HotKeys.Method.MONITOR, HotKey.of(NODE, sample(100, 10_000), Duration.ofSeconds(1), clients));
 
         assertThat(keys.hottest()).get().satisfies(key -> {
             assertThat(key.name()).isEqualTo("cart:1");
@@ -84,13 +84,13 @@ class HotKeysTest {
     void serversMeasureTheirKeys() {
         NodeReply reply = Captured.of("investigation-redis-8.6").in("hot", "HOTKEYS GET");
 
-        HotKeys keys = new HotKeys(HotKeys.Way.HOTKEYS, HotKey.parse(NODE, reply));
+        HotKeys keys = new HotKeys(HotKeys.Method.HOTKEYS, HotKey.parse(NODE, reply));
 
         assertThat(keys.hottest()).get().satisfies(key -> {
             assertThat(key.name()).isEqualTo("cart:17");
             assertThat(key.percent()).isBetween(50.0, 100.0);
         });
         assertThat(keys.table().sortedBy("networkBytes").rows().getFirst()).startsWith("user:1");
-        assertThat(HotKey.parse(NODE, new NodeReply.Nothing())).isEmpty();
+        assertThat(HotKey.parse(NODE, new NodeReply.Nil())).isEmpty();
     }
 }

@@ -102,10 +102,10 @@ class RecordedAnswersTest {
     @Test
     void whatIsNoAnswerIsLeftOut() {
         for (NodeReply odd : List.of(
-                new NodeReply.Nothing(),
-                new NodeReply.Failure("NOPERM"),
+                new NodeReply.Nil(),
+                new NodeReply.Error("NOPERM"),
                 NodeReply.Text.of("id=1\ncmdstat_:x=\n=,"),
-                new NodeReply.Sequence(List.of(new NodeReply.Sequence(List.of(new NodeReply.Whole(1))))))) {
+                new NodeReply.Array(List.of(new NodeReply.Array(List.of(new NodeReply.Int(1))))))) {
             assertThat(SlowCommand.parse(NODE, odd)).isEmpty();
             assertThat(ClientConnection.parse(NODE, odd)).isEmpty();
             assertThat(LatencyComparison.Event.parse(NODE, odd)).isEmpty();

@@ -16,12 +16,12 @@ class KeyEditTest {
     private static final KeyId KEY = new KeyId("{a}", 0);
     private static final NodeReply OK = NodeReply.Text.of("OK");
     private static final NodeReply TIME =
-            new NodeReply.Sequence(List.of(NodeReply.Text.of("1800000000"), NodeReply.Text.of("7")));
+            new NodeReply.Array(List.of(NodeReply.Text.of("1800000000"), NodeReply.Text.of("7")));
 
     /** Answers to the questions before a change of a hash; the later ones are those about a field. */
     private static List<NodeReply> state(String type, long bytes, NodeReply... more) {
         List<NodeReply> state = new ArrayList<>(
-                List.of(OK, OK, NodeReply.Text.of(type), new NodeReply.Whole(-1), new NodeReply.Whole(bytes), TIME));
+                List.of(OK, OK, NodeReply.Text.of(type), new NodeReply.Int(-1), new NodeReply.Int(bytes), TIME));
         state.addAll(List.of(more));
         return state;
     }
@@ -72,12 +72,12 @@ class KeyEditTest {
 
     @Test
     void theLastFieldTakesTheKeyWithIt() {
-        List<NodeReply> two = state("hash", 80, new NodeReply.Whole(2), NodeReply.Text.of("old"));
-        List<NodeReply> one = state("hash", 80, new NodeReply.Whole(1), NodeReply.Text.of("old"));
+        List<NodeReply> two = state("hash", 80, new NodeReply.Int(2), NodeReply.Text.of("old"));
+        List<NodeReply> one = state("hash", 80, new NodeReply.Int(1), NodeReply.Text.of("old"));
         assertThat(names(edit(put("old", null)).commands(two))).containsExactly("HDEL");
         assertThat(names(edit(put("old", null)).commands(one))).containsExactly("DUMP", "UNLINK");
         assertThat(edit(put("old", null))
-                        .done(one, List.of(NodeReply.Text.of("dump"), new NodeReply.Whole(1)))
+                        .done(one, List.of(NodeReply.Text.of("dump"), new NodeReply.Int(1)))
                         .undo())
                 .contains(new KeyChange.Restore(NodeReply.Text.of("dump"), KeyChange.NEVER));
     }
@@ -87,15 +87,15 @@ class KeyEditTest {
         List<NodeReply> state = state(
                 "hash",
                 80,
-                new NodeReply.Whole(2),
+                new NodeReply.Int(2),
                 NodeReply.Text.of("old"),
-                new NodeReply.Sequence(List.of(new NodeReply.Whole(4_000_000_000_000L))));
+                new NodeReply.Array(List.of(new NodeReply.Int(4_000_000_000_000L))));
         assertThat(names(edit(put("old", "new")).commands(state))).containsExactly("HSET", "HPEXPIREAT");
     }
 
     @Test
     void whatAClientHasChangedMeanwhileIsNotWrittenOver() {
-        List<NodeReply> state = state("hash", 80, new NodeReply.Whole(2), NodeReply.Text.of("newer"));
+        List<NodeReply> state = state("hash", 80, new NodeReply.Int(2), NodeReply.Text.of("newer"));
         assertRefused(
                 KeyProblem.CHANGED_MEANWHILE, () -> edit(put("old", "new")).commands(state));
         assertRefused(

@@ -40,17 +40,17 @@ class ReplayTest {
     private Replay replay = resumed();
 
     private static NodeReply list(NodeReply... items) {
-        return new NodeReply.Sequence(List.of(items));
+        return new NodeReply.Array(List.of(items));
     }
 
     private static NodeReply entry(String name, int last, int step) {
         return list(
                 NodeReply.Text.of(name),
-                new NodeReply.Whole(-2),
+                new NodeReply.Int(-2),
                 list(),
-                new NodeReply.Whole(1),
-                new NodeReply.Whole(last),
-                new NodeReply.Whole(step));
+                new NodeReply.Int(1),
+                new NodeReply.Int(last),
+                new NodeReply.Int(step));
     }
 
     private Replay resumed() {

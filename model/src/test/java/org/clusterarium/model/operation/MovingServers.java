@@ -33,9 +33,9 @@ import org.clusterarium.model.topology.SlotSet;
 final class MovingServers {
     static final NodeReply OK = NodeReply.Text.of("OK");
     static final NodeReply LOST = new NodeReply.Unreachable("lost", TroubleKind.LOST);
-    static final NodeReply TIMEOUT = new NodeReply.Failure("IOERR error or timeout reading to target instance");
+    static final NodeReply TIMEOUT = new NodeReply.Error("IOERR error or timeout reading to target instance");
     static final NodeReply BUSY =
-            new NodeReply.Failure("ERR Target instance replied with error: BUSYKEY Target key name already exists.");
+            new NodeReply.Error("ERR Target instance replied with error: BUSYKEY Target key name already exists.");
 
     /** From the first server to the second one. */
     static final SlotMigration.Nodes ENDS = new SlotMigration.Nodes(
@@ -143,7 +143,7 @@ final class MovingServers {
                 return setSlot(request.node(), Integer.parseInt(command.text(2)), command);
             }
             case "CLUSTER GETKEYSINSLOT" -> {
-                return new NodeReply.Sequence(keys(server, Integer.parseInt(command.text(2)), selected).stream()
+                return new NodeReply.Array(keys(server, Integer.parseInt(command.text(2)), selected).stream()
                         .limit(Integer.parseInt(command.text(3)))
                         .<NodeReply>map(NodeReply.Text::of)
                         .toList());
@@ -164,13 +164,13 @@ final class MovingServers {
         switch (command.text(3)) {
             case "IMPORTING" -> {
                 if (server.owned.get(slot)) {
-                    return new NodeReply.Failure("ERR I'm already the owner of hash slot " + slot);
+                    return new NodeReply.Error("ERR I'm already the owner of hash slot " + slot);
                 }
                 server.importing.put(slot, new NodeId(command.text(4)));
             }
             case "MIGRATING" -> {
                 if (!server.owned.get(slot)) {
-                    return new NodeReply.Failure("ERR I'm not the owner of hash slot " + slot);
+                    return new NodeReply.Error("ERR I'm not the owner of hash slot " + slot);
                 }
                 server.migrating.put(slot, new NodeId(command.text(4)));
             }
@@ -233,8 +233,8 @@ final class MovingServers {
         }
         boolean isThere = source.data.get(0).containsKey(key);
         NodeReply answer = !isThere && source.migrating.containsKey(slot)
-                ? new NodeReply.Failure("ASK " + slot)
-                : new NodeReply.Whole(isThere ? 1 : 0);
+                ? new NodeReply.Error("ASK " + slot)
+                : new NodeReply.Int(isThere ? 1 : 0);
         settle();
         return answer;
     }
@@ -250,7 +250,7 @@ final class MovingServers {
         List<String> words =
                 command.arguments().stream().map(MovingServers::text).toList();
         if (!target.importing.containsKey(slot) && !target.owned.get(slot)) {
-            return new NodeReply.Failure("ERR Target instance replied with error: MOVED");
+            return new NodeReply.Error("ERR Target instance replied with error: MOVED");
         }
         boolean timesOut = random.nextInt(12) == 0;
         boolean busy = false;
@@ -278,7 +278,7 @@ final class MovingServers {
         Server server = server(node);
         if (server.owned.get(slot) && !node.equals(owner)) {
             if (!keys(server, slot, 0).isEmpty()) {
-                return new NodeReply.Failure("ERR Can't assign hashslot " + slot + " to a different node while I still "
+                return new NodeReply.Error("ERR Can't assign hashslot " + slot + " to a different node while I still "
                         + "hold keys for this hash slot.");
             }
             server.owned.clear(slot);

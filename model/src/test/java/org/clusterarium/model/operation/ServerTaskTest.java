@@ -21,7 +21,7 @@ class ServerTaskTest {
 
     @Test
     void anImportOfRedisThatHasFailedBeginsAnewByItself() {
-        List<ServerTask> tasks = ServerTask.list(new NodeReply.Sequence(
+        List<ServerTask> tasks = ServerTask.list(new NodeReply.Array(
                 List.of(pulled("t2", "import", "failed", 3), pulled("t1", "migrate", "failed", 0))));
         ServerTask ours = PULL.find(tasks, Set.of()).orElseThrow();
         assertThat(ours.name()).isEqualTo("t2");
@@ -34,7 +34,7 @@ class ServerTaskTest {
 
     @Test
     void theNewestJobOfValkeyCountsAndThoseThatWereThereBeforeDoNot() {
-        List<ServerTask> tasks = ServerTask.list(new NodeReply.Sequence(List.of(
+        List<ServerTask> tasks = ServerTask.list(new NodeReply.Array(List.of(
                 pushed("t3", "IMPORT", "snapshotting", ""),
                 pushed("t2", "EXPORT", "replicating", ""),
                 pushed("t1", "EXPORT", "failed", "Data was flushed"))));
@@ -48,12 +48,12 @@ class ServerTaskTest {
         SlotSet others = SlotSet.of(new SlotRange(0, 9));
         assertThat(new AtomicMove(MoveDriver.MIGRATESLOTS, new SlotMove(id(0), id(1), others)).find(tasks, Set.of()))
                 .isEmpty();
-        assertThat(ServerTask.list(new NodeReply.Sequence(List.of()))).isEmpty();
+        assertThat(ServerTask.list(new NodeReply.Array(List.of()))).isEmpty();
     }
 
     @Test
     void aRunningTaskIsFoundByAnyOfItsSlots() {
-        List<ServerTask> tasks = ServerTask.list(new NodeReply.Sequence(
+        List<ServerTask> tasks = ServerTask.list(new NodeReply.Array(
                 List.of(pushed("t2", "EXPORT", "failed", ""), pushed("t1", "EXPORT", "replicating", ""))));
         assertThat(push(0, 3).findRunning(tasks)).map(ServerTask::name).contains("t1");
         assertThat(push(30, 40).findRunning(tasks)).isEmpty();
@@ -66,7 +66,7 @@ class ServerTaskTest {
 
     @Test
     void cancellingAtASourceOfValkeyMayEndWhatOthersBegan() {
-        List<ServerTask> two = ServerTask.list(new NodeReply.Sequence(
+        List<ServerTask> two = ServerTask.list(new NodeReply.Array(
                 List.of(pushed("t2", "EXPORT", "replicating", ""), pushed("t1", "EXPORT", "snapshotting", ""))));
         assertThat(PUSH.cancelsOthers(two, "t2")).isTrue();
         assertThat(PUSH.cancelsOthers(two.subList(0, 1), "t2")).isFalse();
@@ -126,8 +126,8 @@ class ServerTaskTest {
     private static NodeReply fields(Object... words) {
         List<NodeReply> fields = new ArrayList<>();
         for (Object word : words) {
-            fields.add(word instanceof Long number ? new NodeReply.Whole(number) : NodeReply.Text.of(word.toString()));
+            fields.add(word instanceof Long number ? new NodeReply.Int(number) : NodeReply.Text.of(word.toString()));
         }
-        return new NodeReply.Sequence(fields);
+        return new NodeReply.Array(fields);
     }
 }

@@ -158,7 +158,7 @@ class SlotMigrationTest {
             move.answered(OK);
         }
         move.answered(keys());
-        move.answered(new NodeReply.Failure("LOADING"));
+        move.answered(new NodeReply.Error("LOADING"));
         move.answered(keys());
         assertThat(move.next(SIZE, false)).as("one did not tell").hasSize(3);
         for (int from = 0; from < 3; from++) {
@@ -179,8 +179,8 @@ class SlotMigrationTest {
         assertThat(fresh.failure().orElseThrow().text()).startsWith("BUSYKEY").contains("(one is theirs)");
         SlotMigration silent = toMigrate(SlotSituation.FRESH);
         silent.answered(BUSY);
-        silent.answered(new NodeReply.Failure("NOPERM"));
-        silent.answered(new NodeReply.Failure("NOPERM"));
+        silent.answered(new NodeReply.Error("NOPERM"));
+        silent.answered(new NodeReply.Error("NOPERM"));
         assertThat(silent.failure().orElseThrow().text()).startsWith("BUSYKEY").endsWith("from this move");
         SlotMigration carriedOn = toMigrate(SlotSituation.OPEN, MoveOptions.DEFAULT.withOwnCopies(true));
         assertThat(words(next(carriedOn))).startsWith("MIGRATE").contains("REPLACE");
@@ -198,7 +198,7 @@ class SlotMigrationTest {
     @Test
     void aTargetThatIsFullEndsTheMoveAndOneThatNeverAnswersEndsItAfterSomeAttempts() {
         SlotMigration full = toMigrate(SlotSituation.FRESH);
-        full.answered(new NodeReply.Failure("ERR Target instance replied with error: OOM command not allowed"));
+        full.answered(new NodeReply.Error("ERR Target instance replied with error: OOM command not allowed"));
         assertThat(full.failure().orElseThrow().text()).contains("OOM");
         SlotMigration slow = toMigrate(SlotSituation.FRESH);
         for (int i = 0; i < 4; i++) {
@@ -215,7 +215,7 @@ class SlotMigrationTest {
     @ValueSource(strings = {"LOADING Redis is loading", "NOREPLICAS Not enough good replicas to write."})
     void whatAServerCannotDoJustNowIsTriedAgain(String refusal) {
         SlotMigration move = toMigrate(SlotSituation.FRESH);
-        move.answered(new NodeReply.Failure(refusal));
+        move.answered(new NodeReply.Error(refusal));
         assertThat(move.failure()).isEmpty();
         assertThat(next(move).attempt()).isEqualTo(1);
     }
@@ -249,7 +249,7 @@ class SlotMigrationTest {
             BatchSize size = BatchSize.FIRST;
             for (int i = 0; i < 12; i++) {
                 BatchSize next = size.after(Math.min(moved, size.keys()), micros);
-                assertThat(next.keys()).isBetween(1, BatchLimits.DEFAULT.mostKeys());
+                assertThat(next.keys()).isBetween(1, BatchLimits.DEFAULT.maxKeys());
                 if (micros > BatchLimits.DEFAULT.targetMicros()) {
                     assertThat(next.keys()).isLessThanOrEqualTo(size.keys());
                 }
@@ -313,7 +313,7 @@ class SlotMigrationTest {
     }
 
     static NodeReply keys(String... names) {
-        return new NodeReply.Sequence(
+        return new NodeReply.Array(
                 Stream.of(names).<NodeReply>map(NodeReply.Text::of).toList());
     }
 

@@ -85,10 +85,10 @@ class AnnouncedHostTest {
     }
 
     private static NodeAddress slots(String host, List<NodeReply> more, NodeAddress asked) {
-        NodeReply node = new NodeReply.Sequence(
-                List.of(text(host), new NodeReply.Whole(21341), text(REDIS.value()), new NodeReply.Sequence(more)));
-        NodeReply range = new NodeReply.Sequence(List.of(new NodeReply.Whole(0), new NodeReply.Whole(4095), node));
-        return address(ClusterSlotsParser.parse(new NodeReply.Sequence(List.of(range)), asked));
+        NodeReply node = new NodeReply.Array(
+                List.of(text(host), new NodeReply.Int(21341), text(REDIS.value()), new NodeReply.Array(more)));
+        NodeReply range = new NodeReply.Array(List.of(new NodeReply.Int(0), new NodeReply.Int(4095), node));
+        return address(ClusterSlotsParser.parse(new NodeReply.Array(List.of(range)), asked));
     }
 
     private static NodeReply text(String word) {

@@ -76,15 +76,15 @@ public final class Captured {
             return switch (line.charAt(0)) {
                 case '$' -> bulk(Integer.parseInt(line.substring(1)));
                 case '*' -> array(Integer.parseInt(line.substring(1)));
-                case ':' -> new NodeReply.Whole(Long.parseLong(line.substring(1)));
-                case '-' -> new NodeReply.Failure(line.substring(1));
+                case ':' -> new NodeReply.Int(Long.parseLong(line.substring(1)));
+                case '-' -> new NodeReply.Error(line.substring(1));
                 default -> NodeReply.Text.of(line);
             };
         }
 
         private NodeReply bulk(int length) {
             if (length < 0) {
-                return new NodeReply.Nothing();
+                return new NodeReply.Nil();
             }
             NodeReply reply = NodeReply.Text.of(text.substring(at, at + length));
             at += length + 2;
@@ -96,7 +96,7 @@ public final class Captured {
             for (int i = 0; i < length; i++) {
                 items.add(next());
             }
-            return new NodeReply.Sequence(items);
+            return new NodeReply.Array(items);
         }
     }
 }

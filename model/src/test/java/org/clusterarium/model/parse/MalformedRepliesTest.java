@@ -93,10 +93,10 @@ class MalformedRepliesTest {
 
     @Test
     void shardsOfTheWrongShapeAreRefused() {
-        NodeReply odd = new NodeReply.Sequence(List.of(new NodeReply.Sequence(List.of(NodeReply.Text.of("slots")))));
+        NodeReply odd = new NodeReply.Array(List.of(new NodeReply.Array(List.of(NodeReply.Text.of("slots")))));
         assertThatExceptionOfType(MalformedReplyException.class).isThrownBy(() -> ShardReply.parse(odd));
         assertThatExceptionOfType(MalformedReplyException.class)
-                .isThrownBy(() -> ShardReply.parse(new NodeReply.Failure("ERR unknown command")))
+                .isThrownBy(() -> ShardReply.parse(new NodeReply.Error("ERR unknown command")))
                 .withMessageContaining("ERR unknown command");
     }
 

@@ -21,7 +21,7 @@ class SentinelReplyParserTest {
     private static final NodeAddress FIRST = new NodeAddress("127.0.0.51", 6379, 0);
 
     private static NodeReply list(String... fields) {
-        return new NodeReply.Sequence(List.of(new NodeReply.Sequence(Stream.of(fields)
+        return new NodeReply.Array(List.of(new NodeReply.Array(Stream.of(fields)
                 .map(NodeReply.Text::of)
                 .map(NodeReply.class::cast)
                 .toList())));
@@ -95,7 +95,7 @@ class SentinelReplyParserTest {
                 "1");
 
         MasterReport master = SentinelReplyParser.master(
-                SentinelReplyParser.masters(masters).get("mymaster"), replicas, new NodeReply.Sequence(List.of()));
+                SentinelReplyParser.masters(masters).get("mymaster"), replicas, new NodeReply.Array(List.of()));
 
         assertThat(master)
                 .isEqualTo(new MasterReport(
@@ -120,7 +120,7 @@ class SentinelReplyParserTest {
 
     @Test
     void nonsenseIsRefused() {
-        assertThatThrownBy(() -> SentinelReplyParser.masters(new NodeReply.Failure("ERR unknown command")))
+        assertThatThrownBy(() -> SentinelReplyParser.masters(new NodeReply.Error("ERR unknown command")))
                 .isInstanceOf(MalformedReplyException.class);
         assertThatThrownBy(() -> SentinelReplyParser.replicas(list("ip", "h", "port", "99999")))
                 .isInstanceOf(MalformedReplyException.class);

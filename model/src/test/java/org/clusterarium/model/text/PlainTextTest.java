@@ -53,15 +53,15 @@ class PlainTextTest {
     void noReplyBringsHarmfulCharactersIntoTheModel() {
         for (String harmful : HARMFUL) {
             String name = "my" + harmful + "master";
-            assertThat(new NodeReply.Failure("ERR " + name).message()).doesNotContain(harmful);
+            assertThat(new NodeReply.Error("ERR " + name).message()).doesNotContain(harmful);
             assertThat(new NodeReply.Unreachable(name, TroubleKind.TLS_FAILED).reason())
                     .doesNotContain(harmful);
             assertThat(InfoReply.parse(NodeReply.Text.of("redis_version:" + name + "\r\n")
                                     .utf8())
                             .toString())
                     .doesNotContain(harmful);
-            NodeReply masters = new NodeReply.Sequence(
-                    List.of(new NodeReply.Sequence(List.of(NodeReply.Text.of("name"), NodeReply.Text.of(name)))));
+            NodeReply masters = new NodeReply.Array(
+                    List.of(new NodeReply.Array(List.of(NodeReply.Text.of("name"), NodeReply.Text.of(name)))));
             assertThat(SentinelReplyParser.masters(masters).toString()).doesNotContain(harmful);
             assertThat(NodeReply.Text.of(name).name().orElseThrow()).doesNotContain(harmful);
         }

@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.Operations;
@@ -106,7 +106,7 @@ public final class FleetScene implements Scene {
         for (int second = 0; second <= seconds; second++) {
             DeploymentSnapshot now = lab.latest();
             Diagnosis made = judge.diagnose(now, servers, true, Map.of());
-            Standing standing = HealthJudge.stand(made, now, Optional.empty(), allowance);
+            HealthVerdict standing = HealthJudge.stand(made, now, Optional.empty(), allowance);
             tracker.note(now, standing.health());
             status = Optional.of(log.note(name, now, made.observation(), standing, tracker.incidents()));
             if (second == 0) {

@@ -17,7 +17,7 @@ public final class PlayedLab {
     /** Between two looks. */
     private static final long STEP = SECOND / 100;
 
-    private static final long PATIENCE = 120 * SECOND;
+    private static final long TIMEOUT = 120 * SECOND;
 
     private PlayedLab() {}
 
@@ -28,7 +28,7 @@ public final class PlayedLab {
         FailoverScript script = new FailoverScript(lab, failure -> {
             throw new IllegalStateException(failure);
         });
-        long end = lab.nowMicros() + PATIENCE;
+        long end = lab.nowMicros() + TIMEOUT;
         while (!script.reaches(moment)) {
             if (lab.nowMicros() > end) {
                 throw new IllegalStateException("It never happens that " + moment.text());

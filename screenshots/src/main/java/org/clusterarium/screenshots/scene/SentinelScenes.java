@@ -19,7 +19,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 /** A master with two replicas, and the Sentinels on their hosts. */
 public final class SentinelScenes {
     private static final long SECOND = 1_000_000;
-    private static final long PATIENCE = 60 * SECOND;
+    private static final long TIMEOUT = 60 * SECOND;
     private static final String MASTER_HOST = "host01";
 
     /** The master's host died a while ago, and another server took over. */
@@ -94,7 +94,7 @@ public final class SentinelScenes {
 
     private static void failOver(VirtualLab lab) {
         lab.inject(new Fault.KillHost(MASTER_HOST)).toCompletableFuture().join();
-        lab.runUntil(SentinelScenes::hasNewMaster, PATIENCE);
+        lab.runUntil(SentinelScenes::hasNewMaster, TIMEOUT);
         lab.runFor(3 * SECOND);
     }
 
@@ -102,7 +102,7 @@ public final class SentinelScenes {
         lab.inject(new Fault.Partition(List.of(MASTER_HOST)))
                 .toCompletableFuture()
                 .join();
-        lab.runUntil(SentinelScenes::hasNewMaster, PATIENCE);
+        lab.runUntil(SentinelScenes::hasNewMaster, TIMEOUT);
         lab.runFor(3 * SECOND);
     }
 

@@ -121,7 +121,7 @@ final class StandingLook {
 
     private void askNumber(ClusterNode node, Consumer<Long> note, String command, String... arguments) {
         lab.gateway().send(node.address(), NodeCommand.of(command, arguments)).thenAccept(reply -> {
-            if (reply instanceof NodeReply.Whole number) {
+            if (reply instanceof NodeReply.Int number) {
                 note.accept(number.value());
             }
         });
@@ -131,7 +131,7 @@ final class StandingLook {
         lab.gateway()
                 .send(node.address(), NodeCommand.of("CONFIG", "GET", parameter))
                 .thenAccept(reply -> {
-                    if (reply instanceof NodeReply.Sequence pair && pair.items().size() == 2) {
+                    if (reply instanceof NodeReply.Array pair && pair.items().size() == 2) {
                         pair.items()
                                 .get(1)
                                 .text()

@@ -191,17 +191,17 @@ final class StandingOperations implements Operations {
     }
 
     @Override
-    public CompletionStage<List<UnfinishedOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> unfinished() {
         return CompletableFuture.completedFuture(List.of());
     }
 
     @Override
-    public CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
         throw standsStill();
     }
 
     @Override
-    public CompletionStage<OperationProgress> rollBackLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
         throw standsStill();
     }
 

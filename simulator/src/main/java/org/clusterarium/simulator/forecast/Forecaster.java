@@ -19,7 +19,7 @@ public final class Forecaster implements AutoCloseable {
     /** The outage of each shard is measured to a fiftieth of a second; every further write costs time. */
     private static final int WRITES_PER_MASTER = 50;
 
-    private static final int MOST_WRITES = 2_000;
+    private static final int MAX_WRITES = 2_000;
 
     private final Scenario scenario;
     private final Function<Scenario, ForecastRun> trial;
@@ -68,7 +68,7 @@ public final class Forecaster implements AutoCloseable {
 
     private static Scenario quick(Scenario scenario) {
         int enough = Math.min(
-                MOST_WRITES, WRITES_PER_MASTER * Math.max(1, scenario.stage().masters()));
+                MAX_WRITES, WRITES_PER_MASTER * Math.max(1, scenario.stage().masters()));
         return scenario.withWrites(Math.min(enough, scenario.writesPerSecond()));
     }
 

@@ -36,7 +36,7 @@ public final class BusContents {
     }
 
     private static List<NodeId> first(Gossip gossip) {
-        NodeId[] nodes = new NodeId[Math.min(BusContent.MOST_NAMED, gossip.size())];
+        NodeId[] nodes = new NodeId[Math.min(BusContent.MAX_NAMED, gossip.size())];
         for (int i = 0; i < nodes.length; i++) {
             nodes[i] = gossip.subject(i).id();
         }

@@ -19,7 +19,7 @@ public final class LabFormation {
     private static final long LIMIT_SECONDS = 30;
     private static final long POLL_MILLIS = 5;
     /** On a busy machine one side of a handshake may give it up after the other has finished it: they are introduced again. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final ClusterLayout layout;
     private final LabTransport transport;
@@ -127,7 +127,7 @@ public final class LabFormation {
             throw new LabStartException("The cluster was not formed within " + LIMIT_SECONDS + " s: node "
                     + layout.members().get(member).hostAndPort() + " last answered to " + what + ": " + last);
         }
-        if (System.nanoTime() - introducedNanos > PATIENCE_NANOS) {
+        if (System.nanoTime() - introducedNanos > TIMEOUT_NANOS) {
             introduce(layout::meets);
             introducedNanos = System.nanoTime();
         }

@@ -97,7 +97,7 @@ final class Caller {
     private boolean waitsForTarget(List<NodeReply> role) {
         return role.size() == 5
                 && role.get(1).exact().equals(target.announced().host())
-                && role.get(2) instanceof NodeReply.Whole port
+                && role.get(2) instanceof NodeReply.Int port
                 && port.value() == target.announced().port()
                 && role.get(3).exact().equals("handshake");
     }

@@ -24,7 +24,7 @@ final class FaultPlayer {
     private final Testbed bed;
     private final Roles roles;
     private final Logbook logbook;
-    private final Duration patience;
+    private final Duration timeout;
     private @Nullable Server withFullDisk;
 
     /**
@@ -38,7 +38,7 @@ final class FaultPlayer {
         this.roles = roles;
         this.logbook = logbook;
         // enough for a second and a third election
-        patience = Duration.ofSeconds(15).plusMillis(10 * nodeTimeoutMillis);
+        timeout = Duration.ofSeconds(15).plusMillis(10 * nodeTimeoutMillis);
     }
 
     /**
@@ -90,9 +90,9 @@ final class FaultPlayer {
 
     /** Returns the masters with their slots, when all servers are ready for the next fault. */
     Map<String, SlotSet> awaitHealth() {
-        if (!logbook.await(patience, () -> roles.flaw().isEmpty())) {
+        if (!logbook.await(timeout, () -> roles.whyNotReady().isEmpty())) {
             throw new LabTestException(
-                    "The servers of the lab did not settle: " + roles.flaw().orElse("they were too slow") + ".");
+                    "The servers of the lab did not settle: " + roles.whyNotReady().orElse("they were too slow") + ".");
         }
         return roles.masters(List.of());
     }
@@ -105,7 +105,7 @@ final class FaultPlayer {
     /** @param ignored a server that does not learn of the failover */
     private Effect awaitSuccessor(List<Server> replicas, Server ignored) {
         List<String> promoted = new ArrayList<>();
-        if (!logbook.await(patience, () -> promoted.addAll(mastersAmong(replicas, List.of(ignored))))) {
+        if (!logbook.await(timeout, () -> promoted.addAll(mastersAmong(replicas, List.of(ignored))))) {
             throw new LabTestException("No replica took over. If this machine is busy, raise the node timeout.");
         }
         return new Effect(promoted.getFirst(), true);
@@ -129,14 +129,14 @@ final class FaultPlayer {
         bed.kill(master);
         bed.empty(master);
         bed.boot(master);
-        logbook.await(patience, () -> !roles.masters(List.of()).isEmpty());
+        logbook.await(timeout, () -> !roles.masters(List.of()).isEmpty());
         return new Effect(mastersAmong(replicas, List.of()).stream().findFirst().orElse(""), true);
     }
 
     private Effect handOver(Server master, List<Server> replicas) {
         // Sentinels refuse until they have fresh news of a replica
         logbook.await(
-                patience,
+                timeout,
                 () -> roles.isCluster()
                         ? replicas.getFirst().ask("CLUSTER", "FAILOVER").isOk()
                         : bed.sentinels()
@@ -176,7 +176,7 @@ final class FaultPlayer {
     }
 
     private static void moveKeys(String slot, Server source, Server target) {
-        while (source.require("CLUSTER", "GETKEYSINSLOT", slot, "100") instanceof NodeReply.Sequence keys
+        while (source.require("CLUSTER", "GETKEYSINSLOT", slot, "100") instanceof NodeReply.Array keys
                 && !keys.items().isEmpty()) {
             Stream<String> command = Stream.of(
                     "MIGRATE", target.hidden().host(), "" + target.hidden().port(), "", "0", "5000", "REPLACE", "KEYS");
@@ -192,7 +192,7 @@ final class FaultPlayer {
         Files.deleteIfExists(snapshot);
         Files.createDirectory(snapshot);
         master.require("CONFIG", "SET", "save", "3600 1");
-        if (!logbook.await(patience, () -> {
+        if (!logbook.await(timeout, () -> {
             master.ask("BGSAVE");
             return master.ask("INFO", "persistence").exact().contains("rdb_last_bgsave_status:err");
         })) {

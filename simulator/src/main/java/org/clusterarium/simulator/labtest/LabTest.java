@@ -11,7 +11,7 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.survival.Analysis;
-import org.clusterarium.simulator.survival.Idleness;
+import org.clusterarium.simulator.survival.IdleApplication;
 import org.clusterarium.simulator.survival.Outcome;
 import org.clusterarium.simulator.survival.Outcome.Verdict;
 import org.clusterarium.simulator.survival.Play;
@@ -71,7 +71,7 @@ public final class LabTest implements AutoCloseable {
     }
 
     public Endpoints endpoints() {
-        return new Endpoints(roles.advisers().stream().map(Server::announced).toList(), roles.masterName());
+        return new Endpoints(roles.discoveryServers().stream().map(Server::announced).toList(), roles.masterName());
     }
 
     /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */
@@ -154,14 +154,14 @@ public final class LabTest implements AutoCloseable {
         FaultPlayer.Effect effect = player.play(fault, master, slots);
         long done = logbook.now();
         String deposed = effect.successor().isEmpty() ? "" : master.name();
-        long patience = options.patience().toMillis();
-        boolean hasRecovered = awaitRecovery(usage, start, done, deposed, patience);
+        long timeout = options.timeout().toMillis();
+        boolean hasRecovered = awaitRecovery(usage, start, done, deposed, timeout);
         long repaired = logbook.now();
         player.repair();
         player.awaitHealth();
         // the return of the old master can disturb the application again
         long healthy = logbook.now();
-        awaitRecovery(usage, start, healthy, deposed, hasRecovered ? patience : LAST_CHANCE_MILLIS);
+        awaitRecovery(usage, start, healthy, deposed, hasRecovered ? timeout : LAST_CHANCE_MILLIS);
         long end = logbook.now();
         List<Sighting> seen = logbook.since(start).stream()
                 .filter(one -> one.atMillis() <= end)
@@ -198,7 +198,7 @@ public final class LabTest implements AutoCloseable {
             Usage usage = Usage.of(seen, calm, masters);
             if (hasEnded(seen) || now > deadline) {
                 throw new LabTestException(
-                        Idleness.of(seen, now - since, endpoints().nodeList()));
+                        IdleApplication.of(seen, now - since, endpoints().nodeList()));
             } else if (calm >= CALM_MILLIS && !usage.flows().isEmpty()) {
                 return usage;
             }

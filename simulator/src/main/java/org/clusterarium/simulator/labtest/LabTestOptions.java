@@ -15,7 +15,7 @@ import org.clusterarium.simulator.survival.TestedFault;
  * @param server a real {@code redis-server} or {@code valkey-server}; empty for Java nodes
  * @param basePort of the servers; 0 takes free ports
  * @param nodeTimeoutMillis {@code cluster-node-timeout} or {@code down-after-milliseconds}, 1,000 … 600,000
- * @param patience how long the application may take to recover after the servers have; positive
+ * @param timeout how long the application may take to recover after the servers have; positive
  * @param startTimeout how long it may take to start; positive
  * @param faults to play; none for all that are possible
  */
@@ -24,7 +24,7 @@ public record LabTestOptions(
         Optional<Path> server,
         int basePort,
         long nodeTimeoutMillis,
-        Duration patience,
+        Duration timeout,
         Duration startTimeout,
         List<TestedFault> faults) {
 
@@ -34,7 +34,7 @@ public record LabTestOptions(
 
     /** @throws IllegalArgumentException naming the option that is out of its range */
     public LabTestOptions {
-        if (nodeTimeoutMillis < 1_000 || !patience.isPositive() || !startTimeout.isPositive()) {
+        if (nodeTimeoutMillis < 1_000 || !timeout.isPositive() || !startTimeout.isPositive()) {
             throw new IllegalArgumentException(
                     "The node timeout must be 1000 ms or more, and the other times more than 0");
         }
@@ -50,19 +50,19 @@ public record LabTestOptions(
 
     /** Returns a copy with a master and Sentinels. */
     public LabTestOptions withSentinels() {
-        return new LabTestOptions(true, server, basePort, nodeTimeoutMillis, patience, startTimeout, faults);
+        return new LabTestOptions(true, server, basePort, nodeTimeoutMillis, timeout, startTimeout, faults);
     }
 
     /** Returns a copy with real servers. */
     public LabTestOptions withServer(Path program) {
         return new LabTestOptions(
-                hasSentinels, Optional.of(program), basePort, nodeTimeoutMillis, patience, startTimeout, faults);
+                hasSentinels, Optional.of(program), basePort, nodeTimeoutMillis, timeout, startTimeout, faults);
     }
 
     /** Returns a copy with only these faults. */
     public LabTestOptions withFaults(TestedFault... only) {
         return new LabTestOptions(
-                hasSentinels, server, basePort, nodeTimeoutMillis, patience, startTimeout, List.of(only));
+                hasSentinels, server, basePort, nodeTimeoutMillis, timeout, startTimeout, List.of(only));
     }
 
     /** The faults that the test plays, in their order. */

@@ -43,8 +43,8 @@ final class Logbook {
     }
 
     /** Returns false if the condition does not hold in time. */
-    boolean await(Duration patience, BooleanSupplier condition) {
-        long deadline = now() + patience.toMillis();
+    boolean await(Duration timeout, BooleanSupplier condition) {
+        long deadline = now() + timeout.toMillis();
         while (!condition.getAsBoolean()) {
             if (now() >= deadline) {
                 return false;

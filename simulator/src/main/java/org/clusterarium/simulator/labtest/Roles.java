@@ -25,7 +25,7 @@ record Roles(Testbed bed, String masterName) {
     }
 
     /** The servers that a client asks for the masters: the nodes of a cluster, or the Sentinels. */
-    List<Server> advisers() {
+    List<Server> discoveryServers() {
         return isCluster() ? bed.servers() : bed.sentinels();
     }
 
@@ -35,7 +35,7 @@ record Roles(Testbed bed, String masterName) {
      * @param ignored servers that are not asked, because they are cut off
      */
     Map<String, SlotSet> masters(List<Server> ignored) {
-        List<Map<String, SlotSet>> views = advisers().stream()
+        List<Map<String, SlotSet>> views = discoveryServers().stream()
                 .filter(one -> one.state() == Server.State.RUNNING && !ignored.contains(one))
                 .map(this::view)
                 .distinct()
@@ -82,7 +82,7 @@ record Roles(Testbed bed, String masterName) {
     }
 
     /** What keeps the servers from being ready for the next fault; empty if nothing does. */
-    Optional<String> flaw() {
+    Optional<String> whyNotReady() {
         Map<String, InfoReply> infos = new TreeMap<>();
         bed.servers().forEach(server -> infos.put(server.name(), bed.replication(server)));
         Map<String, SlotSet> masters = masters(List.of());
@@ -102,7 +102,7 @@ record Roles(Testbed bed, String masterName) {
         });
         return flaws.stream()
                 .findFirst()
-                .or(() -> advisers().stream()
+                .or(() -> discoveryServers().stream()
                         .filter(adviser -> !seesAll(adviser, masters.size()))
                         .findFirst()
                         .map(adviser -> adviser.name() + " does not reach all others"));
@@ -128,6 +128,6 @@ record Roles(Testbed bed, String masterName) {
     }
 
     private static String field(Map<String, NodeReply> fields, String name) {
-        return fields.getOrDefault(name, new NodeReply.Nothing()).text().orElse("");
+        return fields.getOrDefault(name, new NodeReply.Nil()).text().orElse("");
     }
 }

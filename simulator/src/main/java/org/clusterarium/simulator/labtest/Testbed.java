@@ -56,7 +56,7 @@ final class Testbed implements AutoCloseable {
                     sentinels);
         }
         all.forEach(this::boot);
-        commands = CommandTable.parse(servers.getFirst().require("COMMAND"), new NodeReply.Nothing());
+        commands = CommandTable.parse(servers.getFirst().require("COMMAND"), new NodeReply.Nil());
         if (sentinels.isEmpty()) {
             for (Server server : servers) {
                 server.identified(server.require("CLUSTER", "MYID").exact());

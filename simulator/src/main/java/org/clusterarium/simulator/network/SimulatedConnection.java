@@ -70,7 +70,7 @@ public final class SimulatedConnection {
      * @param chance decides how long its payloads travel
      * @param onlyLooks whether it must leave no trace in what others see
      */
-    SimulatedConnection(SimulatedNetwork network, Ways ways, NodeRandom chance, boolean onlyLooks) {
+    SimulatedConnection(SimulatedNetwork network, Addresses ways, NodeRandom chance, boolean onlyLooks) {
         this.network = network;
         this.chance = chance;
         this.onlyLooks = onlyLooks;
@@ -85,7 +85,7 @@ public final class SimulatedConnection {
      *
      * @param port at the target
      */
-    record Ways(String openerIp, String targetIp, int port) {}
+    record Addresses(String openerIp, String targetIp, int port) {}
 
     /** Whether it belongs to an observer: it changes nothing for the others, not even by chance. */
     public boolean onlyLooks() {

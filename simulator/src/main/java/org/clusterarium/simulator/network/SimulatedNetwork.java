@@ -8,7 +8,7 @@ import java.util.Set;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.simulator.network.SimulatedConnection.Half;
 import org.clusterarium.simulator.network.SimulatedConnection.Side;
-import org.clusterarium.simulator.network.SimulatedConnection.Ways;
+import org.clusterarium.simulator.network.SimulatedConnection.Addresses;
 
 /**
  * Hosts joined by TCP connections in virtual time. It never loses a payload of a living connection: loss is a delay, as TCP makes
@@ -75,7 +75,7 @@ public final class SimulatedNetwork {
 
     /** Opens a connection; {@link Endpoint#connected} or {@link Endpoint#closed} follows, after two minutes without an answer. */
     public SimulatedConnection connect(Endpoint opener, String openerIp, String targetIp, int port) {
-        return connect(opener, new Ways(openerIp, targetIp, port), random, false);
+        return connect(opener, new Addresses(openerIp, targetIp, port), random, false);
     }
 
     /**
@@ -84,10 +84,10 @@ public final class SimulatedNetwork {
      * @param chance decides how long questions and answers travel
      */
     public SimulatedConnection look(Endpoint opener, String openerIp, String targetIp, int port, NodeRandom chance) {
-        return connect(opener, new Ways(openerIp, targetIp, port), chance, true);
+        return connect(opener, new Addresses(openerIp, targetIp, port), chance, true);
     }
 
-    private SimulatedConnection connect(Endpoint opener, Ways ways, NodeRandom chance, boolean onlyLooks) {
+    private SimulatedConnection connect(Endpoint opener, Addresses ways, NodeRandom chance, boolean onlyLooks) {
         SimulatedConnection connection = new SimulatedConnection(this, ways, chance, onlyLooks);
         connection.half(Side.OPENER).end = opener;
         transmit(connection.frame(Side.OPENER, Frame.Kind.OPEN));

@@ -62,7 +62,7 @@ public final class OperatorQuestions {
     }
 
     private static boolean isInSync(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence role
+        return reply instanceof NodeReply.Array role
                 && (role.items().getFirst().exact().equals("master")
                         || role.items().size() > 3
                                 && role.items().get(3).exact().equals("connected"));

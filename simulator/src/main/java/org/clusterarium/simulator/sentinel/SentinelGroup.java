@@ -121,14 +121,14 @@ final class SentinelGroup {
     }
 
     private static String role(NodeReply reply) {
-        if (!(reply instanceof NodeReply.Sequence role) || role.items().isEmpty()) {
+        if (!(reply instanceof NodeReply.Array role) || role.items().isEmpty()) {
             return "no answer";
         }
         List<NodeReply> items = role.items();
         if (!items.getFirst().exact().equals("slave")) {
             return items.getFirst().exact();
         }
-        long port = items.get(2) instanceof NodeReply.Whole number ? number.value() : 0;
+        long port = items.get(2) instanceof NodeReply.Int number ? number.value() : 0;
         return items.get(3).exact() + " to " + items.get(1).exact() + ":" + port;
     }
 

@@ -17,7 +17,7 @@ import org.clusterarium.simulator.survival.Sighting.Hangup;
 
 /** Judges one fault from what the lab did and saw. */
 public final class Analysis {
-    private static final int MOST_TALLIES = 8;
+    private static final int MAX_TALLIES = 8;
     /** Without a sign of trouble, only a pause of so many usual intervals is a failure. Random keys cause shorter ones. */
     private static final int SILENT_INTERVALS = 10;
 
@@ -131,7 +131,7 @@ public final class Analysis {
                         (first, next) -> new Tally(first.text(), first.count() + next.count())));
         return alike.values().stream()
                 .sorted(Comparator.comparingLong(Tally::count).reversed())
-                .limit(MOST_TALLIES)
+                .limit(MAX_TALLIES)
                 .toList();
     }
 }

@@ -24,9 +24,9 @@ public record Outcome(
 
     /** Whether the application recovered. */
     public enum Verdict {
-        /** By itself, within the patience of the test. */
+        /** By itself, within the timeout of the test. */
         RECOVERED("recovered"),
-        /** Only after the patience, or when the old master was back. */
+        /** Only after the timeout, or when the old master was back. */
         LATE("recovered late"),
         /** Not while the lab watched, although all servers were back. */
         STUCK("did not recover"),

@@ -35,7 +35,7 @@ final class ReplicationCopier {
     private final Map<NodeId, Map<String, String>> configuration;
     private final SentinelReports reports;
     /** By the names of the hosts. */
-    private final Map<String, Places> places = new LinkedHashMap<>();
+    private final Map<String, HostPorts> places = new LinkedHashMap<>();
     /** Where the copies are, by the addresses of the originals. */
     private final Map<String, NodeAddress> copies = new LinkedHashMap<>();
 
@@ -66,7 +66,7 @@ final class ReplicationCopier {
         List<ReplicationTwin.Monitor> monitors =
                 reports.masterNames().stream().map(this::monitor).toList();
         return new ReplicationTwin(
-                places.values().stream().map(Places::host).toList(), servers, sentinels, monitors, Twin.version(shown));
+                places.values().stream().map(HostPorts::host).toList(), servers, sentinels, monitors, Twin.version(shown));
     }
 
     /** Without them the successor and the time of a failover would be a guess. */
@@ -114,8 +114,8 @@ final class ReplicationCopier {
         return reports.leading(name).orElseThrow().master();
     }
 
-    private Places at(Host host) {
-        return places.computeIfAbsent(host.name(), unseen -> new Places(host));
+    private HostPorts at(Host host) {
+        return places.computeIfAbsent(host.name(), unseen -> new HostPorts(host));
     }
 
     private ReplicationTwin.Server server(Original one, List<Original> all) {

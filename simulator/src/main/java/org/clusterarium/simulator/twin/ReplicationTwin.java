@@ -33,7 +33,7 @@ public record ReplicationTwin(
     /** The option of Sentinels with the time after which a master that does not answer is down. */
     public static final String DOWN_AFTER = "down-after-milliseconds";
 
-    private static final int MOST_NODES = 1_000;
+    private static final int MAX_NODES = 1_000;
 
     /**
      * A server with keys.
@@ -77,7 +77,7 @@ public record ReplicationTwin(
         sentinels = List.copyOf(sentinels);
         monitors = List.copyOf(monitors);
         require(!servers.isEmpty(), "there is no server to simulate");
-        require(servers.size() + sentinels.size() <= MOST_NODES, "at most " + MOST_NODES + " nodes can be simulated");
+        require(servers.size() + sentinels.size() <= MAX_NODES, "at most " + MAX_NODES + " nodes can be simulated");
         require(ServerVersion.of(answerAs) != null, "servers cannot answer as " + answerAs);
         Set<String> names = hosts.stream().map(Host::name).collect(Collectors.toSet());
         Set<NodeAddress> addresses = new HashSet<>();
@@ -203,19 +203,19 @@ public record ReplicationTwin(
             boolean isFollowed =
                     others.stream().anyMatch(other -> other.master().equals(one.address()));
             if (!one.isMaster() && !isFollowed && taken.contains(one.host()) && taken.size() < hosts.size()) {
-                Candidate place = Places.forReplica(hosts, taken, nodes(others, List.of()));
+                Candidate place = HostPorts.forReplica(hosts, taken, nodes(others, List.of()));
                 all.set(
                         all.indexOf(one),
                         new Server(place.host(), place.address(), one.master(), one.isDown(), one.settings()));
             }
         }
-        require(!all.equals(servers), Places.SPREAD_ALREADY);
+        require(!all.equals(servers), HostPorts.SPREAD_ALREADY);
         return all;
     }
 
     private Server replica(Server master, List<Server> all) {
         // Sentinels have ports of their own
-        Candidate place = Places.forReplica(hosts, hostsOf(master.address(), all), nodes(all, List.of()));
+        Candidate place = HostPorts.forReplica(hosts, hostsOf(master.address(), all), nodes(all, List.of()));
         return new Server(place.host(), place.address(), master.address(), false, master.settings());
     }
 

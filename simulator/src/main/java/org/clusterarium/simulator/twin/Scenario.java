@@ -18,9 +18,9 @@ import org.clusterarium.simulator.lab.SentinelFiles;
  */
 public record Scenario(Stage stage, long seed, Fault.Weather network, int writesPerSecond, List<Moment> moments) {
     /** Every slot is written about every sixteen seconds, every shard of three every 3 ms. */
-    public static final int USUAL_WRITES = 1_000;
+    public static final int DEFAULT_WRITES = 1_000;
 
-    private static final int MOST_WRITES = 100_000;
+    private static final int MAX_WRITES = 100_000;
     /** Detection, election, and once again. */
     private static final int LONGEST_TIMEOUTS = 4;
 
@@ -133,9 +133,9 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
     /** @throws IllegalArgumentException if a figure is out of its range, or a moment is before the one that it follows */
     public Scenario {
         moments = List.copyOf(moments);
-        if (writesPerSecond < 1 || writesPerSecond > MOST_WRITES) {
+        if (writesPerSecond < 1 || writesPerSecond > MAX_WRITES) {
             throw new IllegalArgumentException(
-                    "Writes per second must be 1 to " + MOST_WRITES + ", not " + writesPerSecond);
+                    "Writes per second must be 1 to " + MAX_WRITES + ", not " + writesPerSecond);
         }
         long last = 0;
         for (Moment moment : moments) {
@@ -159,7 +159,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
     /** A scenario on any stage, in which nothing happens from outside. */
     public static Scenario of(Stage stage, long seed) {
-        return new Scenario(stage, seed, Fault.Weather.QUIET, USUAL_WRITES, List.of());
+        return new Scenario(stage, seed, Fault.Weather.QUIET, DEFAULT_WRITES, List.of());
     }
 
     public Scenario withSeed(long other) {

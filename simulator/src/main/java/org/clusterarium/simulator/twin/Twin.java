@@ -41,7 +41,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     public static final String NODE_TIMEOUT = "cluster-node-timeout";
 
     private static final long DEFAULT_TIMEOUT_MILLIS = 15_000;
-    private static final int MOST_MEMBERS = 1_000;
+    private static final int MAX_MEMBERS = 1_000;
 
     /**
      * A node.
@@ -91,7 +91,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
      * @throws IllegalArgumentException if it is too large
      */
     Twin ofUsualSize() {
-        require(members.size() <= MOST_MEMBERS, "at most " + MOST_MEMBERS + " nodes can be simulated");
+        require(members.size() <= MAX_MEMBERS, "at most " + MAX_MEMBERS + " nodes can be simulated");
         return this;
     }
 
@@ -116,7 +116,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         List<Member> members = new ArrayList<>();
         Map<NodeId, ClusterNode> nodes = topology.byId();
         for (HostStatus host : shown.hosts()) {
-            Places places = new Places(TwinAddresses.of(shown, host));
+            HostPorts places = new HostPorts(TwinAddresses.of(shown, host));
             List<ClusterNode> there = host.nodes().stream()
                     .flatMap(id -> Optional.ofNullable(nodes.get(id)).stream())
                     .filter(ClusterNode::isMember)
@@ -198,7 +198,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                         new Member(one.id(), one.master(), place.host(), place.address(), 0, one.isDown(), List.of()));
             }
         }
-        require(!all.equals(members), Places.SPREAD_ALREADY);
+        require(!all.equals(members), HostPorts.SPREAD_ALREADY);
         return new Twin(hosts, all, answerAs, settings);
     }
 
@@ -227,7 +227,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     }
 
     private Candidate place(Set<String> taken, List<Member> all) {
-        return Places.forReplica(
+        return HostPorts.forReplica(
                 hosts,
                 taken,
                 all.stream()

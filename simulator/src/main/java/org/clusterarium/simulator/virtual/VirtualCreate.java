@@ -20,7 +20,7 @@ import org.clusterarium.simulator.scenario.ClusterLayout;
 final class VirtualCreate {
     private static final String REPLICAS = "--cluster-replicas";
     private static final long RETRY_MICROS = 250_000;
-    private static final int MOST_TRIES = 120;
+    private static final int MAX_TRIES = 120;
 
     private final VirtualLab lab;
     private final List<LabNode> members = new ArrayList<>();
@@ -81,8 +81,8 @@ final class VirtualCreate {
             Optional<String[]> replicate = layout.masterOf(i).map(master -> new String[] {
                 "CLUSTER", "REPLICATE", member(master.hostAndPort()).id().value()
             });
-            order(i, replicate.stream().toList(), MOST_TRIES);
-            orders.add(new Order(address(i), info, says("cluster_state:ok"), MOST_TRIES));
+            order(i, replicate.stream().toList(), MAX_TRIES);
+            orders.add(new Order(address(i), info, says("cluster_state:ok"), MAX_TRIES));
         }
         send(0, 1);
         return printed;

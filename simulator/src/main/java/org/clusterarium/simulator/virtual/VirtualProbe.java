@@ -25,13 +25,13 @@ import org.clusterarium.simulator.workload.ProbeOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probe workload in virtual time: the same keys, the same patience and the same book of what became of the writes as the one of real labs. Where the slots
+ * The probe workload in virtual time: the same keys, the same timeout and the same book of what became of the writes as the one of real labs. Where the slots
  * are it learns as clients do, by asking when writes fail, and from redirections.
  */
 final class VirtualProbe {
     private static final int MAX_REDIRECTS = 3;
     private static final long REFRESH_MICROS = 100_000;
-    private static final long PATIENCE_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
+    private static final long TIMEOUT_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
     /** All answers are there by then. */
     private static final long VERIFY_TAKES = 1_000_000;
     /** How many nodes of a large cluster are asked at a time, in turns. */
@@ -100,7 +100,7 @@ final class VirtualProbe {
     private void beat() {
         simulation.after(everyMicros, this::beat);
         long now = simulation.nowMicros();
-        giveUpBefore(now - PATIENCE_MICROS);
+        giveUpBefore(now - TIMEOUT_MICROS);
         if (now - refreshedMicros >= REFRESH_MICROS && (owners[0] == null || isOutdated || ledger.isOut())) {
             learn();
         }
@@ -140,7 +140,7 @@ final class VirtualProbe {
     /** Without Sentinels, only this knows the master. */
     private void askRole(NodeAddress server) {
         gateway.send(server, NodeCommand.of("ROLE")).thenAccept(reply -> {
-            if (reply instanceof NodeReply.Sequence role
+            if (reply instanceof NodeReply.Array role
                     && role.items().getFirst().text().orElse("").equals("master")) {
                 Arrays.fill(owners, server);
             }
@@ -151,7 +151,7 @@ final class VirtualProbe {
     private record Served(int first, int last, NodeAddress master) {}
 
     private void learnSlots(NodeReply reply) {
-        if (reply instanceof NodeReply.Sequence runs) {
+        if (reply instanceof NodeReply.Array runs) {
             List<Served> told = runs.items().stream()
                     .flatMap(run -> served(run).stream())
                     .sorted(Comparator.comparingInt(Served::first))
@@ -166,12 +166,12 @@ final class VirtualProbe {
 
     /** First and last slot, then the master: its host and port. */
     private static Optional<Served> served(NodeReply one) {
-        if (one instanceof NodeReply.Sequence run
+        if (one instanceof NodeReply.Array run
                 && run.items().size() > 2
-                && run.items().get(0) instanceof NodeReply.Whole first
-                && run.items().get(1) instanceof NodeReply.Whole last
-                && run.items().get(2) instanceof NodeReply.Sequence master
-                && master.items().get(1) instanceof NodeReply.Whole port) {
+                && run.items().get(0) instanceof NodeReply.Int first
+                && run.items().get(1) instanceof NodeReply.Int last
+                && run.items().get(2) instanceof NodeReply.Array master
+                && master.items().get(1) instanceof NodeReply.Int port) {
             String host = master.items().getFirst().text().orElse("");
             return Optional.of(
                     new Served((int) first.value(), (int) last.value(), NodeAddress.of(host, (int) port.value())));
@@ -186,7 +186,7 @@ final class VirtualProbe {
             SlotRange share = ProbeKeys.share(i, names.size());
             gateway.send(sentinel, NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", names.get(i)))
                     .thenAccept(reply -> {
-                        if (reply instanceof NodeReply.Sequence answer
+                        if (reply instanceof NodeReply.Array answer
                                 && answer.items().size() == 2) {
                             NodeAddress address = NodeAddress.of(
                                     answer.items().getFirst().text().orElseThrow(),
@@ -213,7 +213,7 @@ final class VirtualProbe {
             acknowledgedMicros[write.slot] = now;
             ledger.acknowledged(write.slot, write.number, number(reply), write.owner.hostAndPort(), now);
             ledger.takesWrites(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
-        } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Failure failure && isRedirection(failure)) {
+        } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Error failure && isRedirection(failure)) {
             write.owner = target(failure.message());
             if (failure.code().equals("MOVED")) {
                 owners[write.slot] = write.owner;
@@ -228,7 +228,7 @@ final class VirtualProbe {
         }
     }
 
-    /** What a client waits for longer than its patience counts as refused, even if it succeeds later. */
+    /** What a client waits for longer than its timeout counts as refused, even if it succeeds later. */
     private void giveUpBefore(long micros) {
         for (Write oldest = underWay.peek();
                 oldest != null && (oldest.isSettled || oldest.sentMicros < micros);
@@ -289,10 +289,10 @@ final class VirtualProbe {
     }
 
     private static boolean isValue(NodeReply reply) {
-        return reply instanceof NodeReply.Text || reply instanceof NodeReply.Nothing;
+        return reply instanceof NodeReply.Text || reply instanceof NodeReply.Nil;
     }
 
-    private static boolean isRedirection(NodeReply.Failure failure) {
+    private static boolean isRedirection(NodeReply.Error failure) {
         return failure.code().equals("MOVED") || failure.code().equals("ASK");
     }
 

@@ -59,7 +59,7 @@ final class ProbeConnections implements AutoCloseable {
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
                 .reconnectDelay(Delay.constant(RECONNECT))
-                .socketAddressResolver(new Ways(options.mayWriteTo()))
+                .socketAddressResolver(new RouteResolver(options.mayWriteTo()))
                 .build();
         this.client = RedisClient.create(resources);
         client.setOptions(ClientOptions.builder()
@@ -146,12 +146,12 @@ final class ProbeConnections implements AutoCloseable {
     /**
      * Lettuce asks for the way before each connection, also when it connects again by itself. If that failed, it would take the way of before: so there must always be one.
      */
-    private static final class Ways extends SocketAddressResolver {
+    private static final class RouteResolver extends SocketAddressResolver {
         private static final SocketAddress NOWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
         private final Predicate<NodeAddress> permitted;
 
-        Ways(Predicate<NodeAddress> permitted) {
+        RouteResolver(Predicate<NodeAddress> permitted) {
             this.permitted = permitted;
         }
 

@@ -31,8 +31,8 @@ public final class ProbeWorkload implements AutoCloseable {
 
     private static final long RESTING_BEAT_MICROS = 250_000;
 
-    private static final int LEAST_BEATS_PER_SECOND = 20;
-    private static final int LEAST_RESTING_BEATS_PER_SECOND = 2;
+    private static final int MIN_BEATS_PER_SECOND = 20;
+    private static final int MIN_RESTING_BEATS_PER_SECOND = 2;
     private static final long REFRESH_MICROS = 100_000;
     /** A timeout that is noticed so much later was our own: the answer may have been there, but this process stood still. */
     private static final long STOOD_STILL_MICROS = 100_000;
@@ -173,7 +173,7 @@ public final class ProbeWorkload implements AutoCloseable {
             refreshRoutes();
             long due = (System.nanoTime() - startedNanos) / 1_000 * options.writesPerSecond() / 1_000_000;
             long behind = due - sent;
-            int leastBeats = resting ? LEAST_RESTING_BEATS_PER_SECOND : LEAST_BEATS_PER_SECOND;
+            int leastBeats = resting ? MIN_RESTING_BEATS_PER_SECOND : MIN_BEATS_PER_SECOND;
             long batch = Math.min(behind, Math.max(1, options.writesPerSecond() / leastBeats));
             sent = due - batch;
             for (int i = 0; i < batch; i++) {

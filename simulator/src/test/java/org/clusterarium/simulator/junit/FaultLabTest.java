@@ -107,7 +107,7 @@ class FaultLabTest {
 
         Set<String> missing = ConcurrentHashMap.newKeySet();
         for (String key : acknowledged) {
-            if (send(lab.endpoints(), 0, "GET", key) instanceof NodeReply.Nothing) {
+            if (send(lab.endpoints(), 0, "GET", key) instanceof NodeReply.Nil) {
                 missing.add(key);
             }
         }
@@ -119,7 +119,7 @@ class FaultLabTest {
         assertThat(reported).containsAll(missing);
         // a server can also acknowledge a write for which the client has stopped waiting
         for (String key : reported) {
-            assertThat(send(lab.endpoints(), 0, "GET", key)).as(key).isInstanceOf(NodeReply.Nothing.class);
+            assertThat(send(lab.endpoints(), 0, "GET", key)).as(key).isInstanceOf(NodeReply.Nil.class);
         }
     }
 
@@ -128,7 +128,7 @@ class FaultLabTest {
         NodeAddress node = lab.nodes().get(turn % lab.nodes().size());
         if (!lab.masterName().isEmpty()) {
             List<NodeReply> master =
-                    ((NodeReply.Sequence) call(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", lab.masterName())).items();
+                    ((NodeReply.Array) call(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", lab.masterName())).items();
             return call(
                     NodeAddress.of(
                             master.get(0).exact(),
@@ -136,7 +136,7 @@ class FaultLabTest {
                     command);
         }
         NodeReply reply = call(node, command);
-        if (reply instanceof NodeReply.Failure failure && failure.message().startsWith("MOVED")) {
+        if (reply instanceof NodeReply.Error failure && failure.message().startsWith("MOVED")) {
             String[] words = failure.message().split("[ :]");
             return call(NodeAddress.of(words[2], Integer.parseInt(words[3])), command);
         }

@@ -17,7 +17,7 @@ final class LabCalls {
         try (OperatorConnection connection = new OperatorConnection(node)) {
             return switch (connection.call(command)) {
                 case NodeReply.Text text -> text.exact();
-                case NodeReply.Failure failure -> failure.message();
+                case NodeReply.Error failure -> failure.message();
                 default -> "";
             };
         } catch (IOException unreachable) {

@@ -89,7 +89,7 @@ class LabHostFaultsTest {
 
             try (OperatorConnection client = new OperatorConnection(master)) {
                 client.call("SET", key, "after");
-                assertThat(client.call("WAIT", "1", "300")).isEqualTo(new NodeReply.Whole(0));
+                assertThat(client.call("WAIT", "1", "300")).isEqualTo(new NodeReply.Int(0));
             }
             assertThat(copy(copies.getFirst(), key)).isEqualTo("after");
 

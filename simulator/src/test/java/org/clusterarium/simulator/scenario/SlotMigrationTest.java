@@ -49,8 +49,8 @@ class SlotMigrationTest {
         NodeReply reply = ask(node, command);
         return switch (reply) {
             case NodeReply.Text text -> text.exact();
-            case NodeReply.Whole number -> Long.toString(number.value());
-            case NodeReply.Failure failure -> failure.message();
+            case NodeReply.Int number -> Long.toString(number.value());
+            case NodeReply.Error failure -> failure.message();
             default -> reply.toString();
         };
     }
@@ -116,7 +116,7 @@ class SlotMigrationTest {
 
     private String newest(SimulatedNode node) {
         NodeReply migrations = ask(node, "CLUSTER", "GETSLOTMIGRATIONS");
-        return migrations instanceof NodeReply.Sequence items && !items.items().isEmpty()
+        return migrations instanceof NodeReply.Array items && !items.items().isEmpty()
                 ? items.items().getFirst().items().stream()
                         .map(NodeReply::exact)
                         .collect(Collectors.joining(" "))

@@ -135,13 +135,13 @@ class AnalysisTest {
 
     @Test
     void anApplicationThatCannotBeTestedLearnsWhy() {
-        assertThat(Idleness.of(List.of(), 45_000, "a:1")).contains("within 45.0 s", "never sent a command", "a:1");
-        assertThat(Idleness.of(
+        assertThat(IdleApplication.of(List.of(), 45_000, "a:1")).contains("within 45.0 s", "never sent a command", "a:1");
+        assertThat(IdleApplication.of(
                         List.of(write(1, "old", "MOVED 1 b:1"), new Sighting.Output(2, "Oh"), new Sighting.Exit(3, 1)),
                         3,
                         "a:1"))
                 .contains("exit code 1", "never read or wrote", "set up for a cluster", "  Oh");
-        assertThat(Idleness.of(List.of(write(1, "old", ""), new Sighting.Exit(3, 0)), 3, "a:1"))
+        assertThat(IdleApplication.of(List.of(write(1, "old", ""), new Sighting.Exit(3, 0)), 3, "a:1"))
                 .contains("in a loop");
     }
 }

@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Test;
 
 class ConversationTest {
     private final Conversation conversation = new Conversation(
-            "a:1", CommandTable.parse(list(row("set", "write"), row("get", "readonly")), new NodeReply.Nothing()));
+            "a:1", CommandTable.parse(list(row("set", "write"), row("get", "readonly")), new NodeReply.Nil()));
 
     /** As COMMAND describes a command whose first argument is its key. */
     private static NodeReply row(String name, String flag) {
         NodeReply keys = list(
-                "begin_search", list("spec", list("index", new NodeReply.Whole(1))),
-                "find_keys", list("spec", list("lastkey", new NodeReply.Whole(0))));
+                "begin_search", list("spec", list("index", new NodeReply.Int(1))),
+                "find_keys", list("spec", list("lastkey", new NodeReply.Int(0))));
         return list(name, "", list(flag), "", "", "", list(), list(), list(keys));
     }
 
     private static NodeReply list(Object... items) {
-        return new NodeReply.Sequence(List.of(items).stream()
+        return new NodeReply.Array(List.of(items).stream()
                 .map(item -> item instanceof NodeReply reply ? reply : NodeReply.Text.of((String) item))
                 .toList());
     }

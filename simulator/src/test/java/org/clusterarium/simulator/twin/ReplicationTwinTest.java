@@ -74,7 +74,7 @@ class ReplicationTwinTest {
         assertThat(watched(copy).settings())
                 .isEqualTo(watched(original).settings())
                 .isEqualTo(new MonitorSettings(2, 2_000, 10_000, 1));
-        assertThat(watched(copy).heirs())
+        assertThat(watched(copy).promotableReplicas())
                 .hasSize(1)
                 .allSatisfy(replica -> assertThat(replica.priority()).isEqualTo(7));
         assertThat(copy.latest().probe().refused()).isZero();

@@ -33,7 +33,7 @@ class CoordinatedFailoverTest {
                                 List.of(words).subList(1, words.length).toArray(String[]::new)))
                 .toCompletableFuture();
         lab.runUntil(any -> reply.isDone(), 30 * SECOND);
-        return reply.join() instanceof NodeReply.Failure failure
+        return reply.join() instanceof NodeReply.Error failure
                 ? failure.message()
                 : reply.join().text().orElse(reply.join().toString());
     }

@@ -34,7 +34,7 @@ class SimulatedFaultsTest {
     }
 
     private static String text(NodeReply reply) {
-        return reply instanceof NodeReply.Failure failure
+        return reply instanceof NodeReply.Error failure
                 ? failure.message()
                 : reply.text().orElse(reply.toString());
     }
@@ -140,11 +140,11 @@ class SimulatedFaultsTest {
         assertThat(lab.timeline().events(start, lab.nowMicros())).noneMatch(TraceEvent.Promoted.class::isInstance);
     }
 
-    private NodeReply.Sequence askTime(NodeAddress node) {
+    private NodeReply.Array askTime(NodeAddress node) {
         CompletableFuture<NodeReply> reply =
                 lab.gateway().send(node, NodeCommand.of("TIME")).toCompletableFuture();
         lab.runUntil(any -> reply.isDone(), SECOND);
-        return (NodeReply.Sequence) reply.join();
+        return (NodeReply.Array) reply.join();
     }
 
     @Test

@@ -55,7 +55,7 @@ class SameLessonTest {
     @ParameterizedTest
     @MethodSource("lessons")
     void everyLessonThatRunsThere(String id) throws IOException {
-        compare(id, Scenario.USUAL_WRITES);
+        compare(id, Scenario.DEFAULT_WRITES);
     }
 
     private void compare(String id, int writesPerSecond) throws IOException {

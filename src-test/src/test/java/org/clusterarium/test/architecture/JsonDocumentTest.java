@@ -125,9 +125,9 @@ class JsonDocumentTest {
                                 ConfigurationComparison.COLUMNS,
                                 LatencyComparison.COLUMNS,
                                 KeySearch.COLUMNS,
-                                HotKeys.Way.HOTKEYS.columns(),
-                                HotKeys.Way.FREQUENCY.columns(),
-                                HotKeys.Way.MONITOR.columns())
+                                HotKeys.Method.HOTKEYS.columns(),
+                                HotKeys.Method.FREQUENCY.columns(),
+                                HotKeys.Method.MONITOR.columns())
                         .flatMap(List::stream)
                         .map(Table.Column::name))
                 .containsOnly(fieldsIn(columns).toArray(String[]::new));

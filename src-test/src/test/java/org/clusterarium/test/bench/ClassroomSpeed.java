@@ -37,7 +37,7 @@ import org.clusterarium.views.shell.WindowViewModel;
  */
 public final class ClassroomSpeed {
     private static final long SECOND = 1_000_000;
-    private static final long PATIENCE_SECONDS = 600;
+    private static final long TIMEOUT_SECONDS = 600;
 
     private final Object host;
     private final WindowViewModel window;
@@ -206,10 +206,10 @@ public final class ClassroomSpeed {
     }
 
     private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("Not done after " + PATIENCE_SECONDS + " s");
+                throw new IllegalStateException("Not done after " + TIMEOUT_SECONDS + " s");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }

@@ -26,7 +26,7 @@ final class CrowdCluster implements AutoCloseable {
             repl-diskless-sync-delay 0
             """;
 
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     private final List<ServerProcess> servers = new ArrayList<>();
 
@@ -47,10 +47,10 @@ final class CrowdCluster implements AutoCloseable {
             ServerProcess.proceed(servers);
             ServerProcess last = servers.getLast();
             last.awaitAnswer();
-            Await.until("the crowd is one cluster", PATIENCE_SECONDS, last::clusterIsOk);
+            Await.until("the crowd is one cluster", TIMEOUT_SECONDS, last::clusterIsOk);
             Await.until(
                     "all replicas follow",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> last.cli("INFO", "replication").contains("master_link_status:up"));
         } catch (IOException | RuntimeException | Error failure) {
             close();

@@ -22,7 +22,7 @@ class ForecastTruthTest {
     private static final int DEATHS = 3;
     private static final int TIMEOUT_MILLIS = 1_000;
     /** The test machine has other things to do. */
-    private static final double PATIENCE = 1.5;
+    private static final double TIMEOUT = 1.5;
 
     @TempDir
     private Path folder;
@@ -45,7 +45,7 @@ class ForecastTruthTest {
                     .as(kind + ", forecast: " + forecast.outage())
                     .hasSize(DEATHS)
                     .allMatch(micros -> micros > 0.8 * shortest)
-                    .allMatch(micros -> micros < PATIENCE * forecast.outage().worst());
+                    .allMatch(micros -> micros < TIMEOUT * forecast.outage().worst());
         });
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code keys report} and {@code redis-check-rdb} read the same files in turns. */
 class KeysReportBenchmark {
     private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
-    private static final int MOST_MEGABYTES = 256;
+    private static final int MAX_MEGABYTES = 256;
     /** A hash with one field: a listpack of 13 bytes with {@code a} and {@code b}. */
     private static final byte[] HASH = {13, 13, 0, 0, 0, 2, 0, (byte) 0x81, 'a', 2, (byte) 0x81, 'b', 2, (byte) 0xff};
 
@@ -58,7 +58,7 @@ class KeysReportBenchmark {
         }
         report.write();
         assertThat(Arrays.stream(ours[Figure.MEMORY.ordinal()]).max().orElseThrow())
-                .isLessThan(MOST_MEGABYTES);
+                .isLessThan(MAX_MEGABYTES);
     }
 
     private static void measure(double[][] figures, int round, String... command) {

@@ -9,15 +9,15 @@ import org.clusterarium.test.server.ClusterClient;
 
 /** One client that reads keys at random, one after the other, and follows redirects: what an application feels. */
 final class LatencyProbe implements AutoCloseable {
-    private static final int MOST_READS = 4_000_000;
+    private static final int MAX_READS = 4_000_000;
     private static final int PRACTICE = 100_000;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final double MICROS = 1e3;
     private static final double P99 = 0.99;
 
     private final ClusterClient client;
     private final int keys;
-    private final long[] nanos = new long[MOST_READS];
+    private final long[] nanos = new long[MAX_READS];
     private final Thread thread = new Thread(this::read, "probe");
     private volatile boolean stopped;
     private volatile int reads;
@@ -35,7 +35,7 @@ final class LatencyProbe implements AutoCloseable {
         try (LatencyProbe probe = new LatencyProbe(ports, keys)) {
             Await.until(
                     "the probe has practised",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> !probe.thread.isAlive() || probe.reads > PRACTICE);
         }
     }
@@ -43,7 +43,7 @@ final class LatencyProbe implements AutoCloseable {
     private void read() {
         SplittableRandom random = new SplittableRandom(7);
         try {
-            while (!stopped && reads < MOST_READS) {
+            while (!stopped && reads < MAX_READS) {
                 String key = ReshardCluster.key(random.nextInt(keys));
                 long begin = System.nanoTime();
                 Object value = client.call(key, List.of("GET", key));

@@ -21,7 +21,7 @@ class LogReadingBenchmark {
     private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
     private static final int MASTERS = 30;
     private static final int LINES = 1_000_000;
-    private static final double MOST_SECONDS = 5;
+    private static final double MAX_SECONDS = 5;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("dd MMM yyyy HH:mm:ss.SSS", Locale.ENGLISH);
     /** What fills the log of a server for weeks. Each snapshot has a process of its own. */
@@ -50,7 +50,7 @@ class LogReadingBenchmark {
         report.put("incident read, seconds", ours);
         report.put("grep, seconds", grep);
         report.write();
-        assertThat(BenchReport.median(ours)).isLessThan(MOST_SECONDS);
+        assertThat(BenchReport.median(ours)).isLessThan(MAX_SECONDS);
     }
 
     private static double seconds(String expected, String... command) {

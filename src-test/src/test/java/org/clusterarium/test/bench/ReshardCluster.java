@@ -25,7 +25,7 @@ final class ReshardCluster implements AutoCloseable {
     private static final int NODES = 6;
     private static final int PIPELINE = 1_000;
     private static final String VALUE = "x".repeat(100);
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final List<ServerProcess> servers = new ArrayList<>();
     private final List<DelayProxy> proxies = new ArrayList<>();
@@ -80,7 +80,7 @@ final class ReshardCluster implements AutoCloseable {
         }
         Await.until(
                 "all know who is a master",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> IntStream.range(0, NODES)
                         .allMatch(i -> topology(i).masters().size() == MASTERS + spare));
         awaitWhole();
@@ -174,7 +174,7 @@ final class ReshardCluster implements AutoCloseable {
     void awaitWhole() {
         Await.until(
                 "all nodes agree",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 this::isWhole,
                 () -> servers.get(0).cli("CLUSTER", "NODES"));
     }

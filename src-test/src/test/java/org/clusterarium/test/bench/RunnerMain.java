@@ -93,9 +93,9 @@ final class RunnerMain {
                 AddressMap.EMPTY,
                 Tunnel.NONE,
                 new AuditLog(folder.resolve("audit"), settings, "bench", Clock.systemUTC()));
-        try (ServerGateway gateway = ServerGateway.brief(options);
+        try (ServerGateway gateway = ServerGateway.forCommandLine(options);
                 OperationRun course = OperationRun.begin(
-                        new OperationContext(gateway.carryingOut(), SecretSupplier.NONE, gateway, folder),
+                        new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, folder),
                         new OperationJournals(folder.resolve("journals"), complaint -> {}),
                         plan,
                         now,

@@ -38,7 +38,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /** The usual clients ask Java Sentinels for the master, and find the next one after it died. */
 class SentinelClientsTest {
     private static final int COPIES = 3;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final String NAME = "mymaster";
 
     private final List<EmbeddedNode> nodes = new ArrayList<>();
@@ -134,6 +134,6 @@ class SentinelClientsTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Await.until(what, PATIENCE_SECONDS, condition);
+        Await.until(what, TIMEOUT_SECONDS, condition);
     }
 }

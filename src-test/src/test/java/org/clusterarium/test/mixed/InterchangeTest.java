@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class InterchangeTest {
-    private static final int PATIENCE_SECONDS = 40;
+    private static final int TIMEOUT_SECONDS = 40;
     private static final String PASSWORD = "battery-staple";
 
     @TempDir
@@ -94,7 +94,7 @@ class InterchangeTest {
     private static void awaitLink(ServerProcess replica) {
         Await.until(
                 replica.kind() + " follows its master",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> replica.field("master_link_status", "INFO", "replication").equals("up"),
                 replica::log);
     }
@@ -102,7 +102,7 @@ class InterchangeTest {
     private static void awaitValue(ServerProcess server, String key, String value) {
         Await.until(
                 server.kind() + " has " + key,
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> server.cli("GET", key).equals(value));
     }
 

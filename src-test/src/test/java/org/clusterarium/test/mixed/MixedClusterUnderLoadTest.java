@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("nightly")
 class MixedClusterUnderLoadTest {
     private static final String PASSWORD = "correct-horse";
-    private static final int LEAST_WRITES = 1000;
+    private static final int MIN_WRITES = 1000;
 
     /** With a password, because then every way between nodes and tools has to know it. */
     @ParameterizedTest
@@ -73,7 +73,7 @@ class MixedClusterUnderLoadTest {
             cluster.killAndRestart(cluster.node(4), cluster.node(1));
             cluster.killAndRestart(cluster.node(3), cluster.node(0));
             assertThat(load.isRunning()).as(load.story()).isTrue();
-            assertThat(load.writes()).as(load.story()).isGreaterThan(LEAST_WRITES);
+            assertThat(load.writes()).as(load.story()).isGreaterThan(MIN_WRITES);
             Verification.everyKeyIsWhole(cluster, load.stop(), folder);
         }
 

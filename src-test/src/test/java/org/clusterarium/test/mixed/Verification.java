@@ -15,7 +15,7 @@ import org.clusterarium.testservers.FreePorts;
 
 /** Compares every key of a cluster, on its master and on its replica, with the same keys written to one redis-server. */
 final class Verification implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
     private static final long LONGEST_DELAY_MILLIS = 10_000;
 
     private final List<RespClient> nodes = new ArrayList<>();
@@ -55,7 +55,7 @@ final class Verification implements AutoCloseable {
         assertThat(whole).as(key).doesNotStartWith("none");
         Await.until(
                 key + " is on its master and its replica as it was written",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> copies(key).equals(List.of(whole, whole)),
                 () -> "wanted " + shortened(whole) + ", found "
                         + copies(key).stream().map(Verification::shortened).toList());

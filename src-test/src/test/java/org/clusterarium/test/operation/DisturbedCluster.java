@@ -27,7 +27,7 @@ final class DisturbedCluster implements AutoCloseable {
 
     private static final int KEYS = 1_000;
     private static final int ATTEMPTS = 8;
-    private static final int PATIENCE_SECONDS = 40;
+    private static final int TIMEOUT_SECONDS = 40;
     private static final long SHORTEST_SPAN_NANOS = 20_000_000;
     private static final String DIRECTIVES = """
             save ""
@@ -130,7 +130,7 @@ final class DisturbedCluster implements AutoCloseable {
             return run.end();
         }
         if (random.nextInt(8) > 0) {
-            Await.quickly("a step begins", PATIENCE_SECONDS, () -> run.isOver() || program.hasBegun());
+            Await.quickly("a step begins", TIMEOUT_SECONDS, () -> run.isOver() || program.hasBegun());
         }
         LockSupport.parkNanos(moment);
         boolean inTime = !run.isOver();
@@ -180,7 +180,7 @@ final class DisturbedCluster implements AutoCloseable {
     private void makeWell() throws IOException {
         String seedNode = owner();
         int[] looks = {0};
-        Await.until("check finds nothing wrong", PATIENCE_SECONDS, () -> {
+        Await.until("check finds nothing wrong", TIMEOUT_SECONDS, () -> {
             Outcome check = program.run(("cluster check " + seedNode + " " + accepted).split(" "));
             if (check.code() != 0 && looks[0]++ % 4 == 2) {
                 story.add("check", check);

@@ -31,17 +31,17 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class DisturbedOperationsTest {
-    private static final int MOST_FAILURES = 20;
-    private static final int USUAL_COUNT = 32;
-    private static final long USUAL_SEED = 883_992;
+    private static final int MAX_FAILURES = 20;
+    private static final int DEFAULT_COUNT = 32;
+    private static final long DEFAULT_SEED = 883_992;
 
     @TempDir
     Path folder;
 
     private final boolean isUsual = System.getProperty("disturb.count") == null;
-    private final int count = Integer.getInteger("disturb.count", USUAL_COUNT);
+    private final int count = Integer.getInteger("disturb.count", DEFAULT_COUNT);
     private final int first = Integer.getInteger("disturb.first", 0);
-    private final long seed = Long.getLong("disturb.seed", isUsual ? USUAL_SEED : System.nanoTime() % 1_000_000);
+    private final long seed = Long.getLong("disturb.seed", isUsual ? DEFAULT_SEED : System.nanoTime() % 1_000_000);
 
     enum Setting {
         REDIS_7(Kind.REDIS_SERVER, 1),
@@ -55,7 +55,7 @@ class DisturbedOperationsTest {
         UPGRADE_8_TO_8_6(Kind.REDIS_8, new Upgrade(Kind.REDIS_8_6, "8.6")),
         UPGRADE_8_6_TO_8_8(Kind.REDIS_8_6, new Upgrade(Kind.REDIS_8_8, "8.8"));
 
-        private static final Set<Setting> USUAL = EnumSet.of(REDIS_7, REDIS_8, VALKEY_9, REDIS_8_6);
+        private static final Set<Setting> DEFAULT = EnumSet.of(REDIS_7, REDIS_8, VALKEY_9, REDIS_8_6);
 
         private final List<Kind> kinds;
         private final int databases;
@@ -80,7 +80,7 @@ class DisturbedOperationsTest {
     @Test
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
-                .filter(setting -> !isUsual || Setting.USUAL.contains(setting))
+                .filter(setting -> !isUsual || Setting.DEFAULT.contains(setting))
                 .filter(setting -> List.of(
                                 System.getProperty("disturb.on", setting.name()).split(","))
                         .contains(setting.name()))
@@ -105,7 +105,7 @@ class DisturbedOperationsTest {
         long writes = 0;
         int met = 0;
         int round = first;
-        while (round < end && failures.size() < MOST_FAILURES) {
+        while (round < end && failures.size() < MAX_FAILURES) {
             Story story = new Story();
             Path place = Files.createDirectories(folder.resolve(setting + "-" + round));
             try (DisturbedCluster cluster = new DisturbedCluster(

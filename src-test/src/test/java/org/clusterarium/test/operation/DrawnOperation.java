@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.ClusterNode;
  */
 record DrawnOperation(Membership now, Random random, Path backup) {
     private static final int MASTERS = 3;
-    private static final int MOST_SLOTS = DisturbedCluster.IS_LIGHT ? 200 : 1_000;
+    private static final int MAX_SLOTS = DisturbedCluster.IS_LIGHT ? 200 : 1_000;
 
     String[] words() {
         // nodes join and leave with thousands of slots, so a light run draws them a quarter as often
@@ -57,7 +57,7 @@ record DrawnOperation(Membership now, Random random, Path backup) {
         int all = source.slots().size();
         int slots = random.nextInt(DisturbedCluster.IS_LIGHT ? 50 : 10) == 0
                 ? all
-                : 1 + random.nextInt(Math.min(all, MOST_SLOTS));
+                : 1 + random.nextInt(Math.min(all, MAX_SLOTS));
         return List.of("reshard", seed(), "--from", address(source), "--to", address(target), "--slots", "" + slots);
     }
 

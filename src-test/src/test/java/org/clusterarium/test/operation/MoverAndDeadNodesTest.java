@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("nightly")
 class MoverAndDeadNodesTest {
     private static final int KEYS = 1_500;
-    private static final int PATIENCE_SECONDS = 40;
+    private static final int TIMEOUT_SECONDS = 40;
 
     @TempDir
     Path folder;
@@ -80,13 +80,13 @@ class MoverAndDeadNodesTest {
             writer.verify(keys -> {
                 Await.until(
                         "the replica has everything",
-                        PATIENCE_SECONDS,
+                        TIMEOUT_SECONDS,
                         () -> offset(target, "master_repl_offset").equals(offset(replica, "slave_repl_offset")));
                 target.kill();
             });
             Await.until(
                     "the replica is promoted",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> replica.field("role", "INFO", "replication").equals("master"));
             run.proceed();
             Program.Outcome done = run.end();
@@ -101,7 +101,7 @@ class MoverAndDeadNodesTest {
     }
 
     private static void awaitClusterOk(ServerCluster cluster) {
-        cluster.nodes().forEach(node -> Await.until("cluster ok", PATIENCE_SECONDS, node::clusterIsOk));
+        cluster.nodes().forEach(node -> Await.until("cluster ok", TIMEOUT_SECONDS, node::clusterIsOk));
     }
 
     @Test

@@ -147,7 +147,7 @@ class SentinelFindingsTest {
     /** What the program finds, read from {@code sentinel check --json}. */
     private static final class Doctor implements AutoCloseable {
         private static final Pattern FOUND = Pattern.compile("\"kind\":\"(\\w+)\",\"text\":");
-        private static final int PATIENCE_SECONDS = 90;
+        private static final int TIMEOUT_SECONDS = 90;
 
         private final WatchedGroup group;
         private final WarmProgram program;
@@ -185,7 +185,7 @@ class SentinelFindingsTest {
             StringBuilder seen = new StringBuilder();
             Await.until(
                     what,
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> {
                         Set<String> found = findings(1);
                         seen.append(found).append('\n');

@@ -22,7 +22,7 @@ import org.clusterarium.test.server.ServerProcess;
 
 /** What must be true of a cluster when an operation is over, however often it was interrupted. */
 final class Wholeness {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
     private static final int LOG_LINES = 60;
 
     private final List<ServerProcess> nodes;
@@ -47,7 +47,7 @@ final class Wholeness {
     }
 
     void allAgree() {
-        Await.until("all nodes agree, and nothing is open", PATIENCE_SECONDS, this::agree, this::evidence);
+        Await.until("all nodes agree, and nothing is open", TIMEOUT_SECONDS, this::agree, this::evidence);
     }
 
     private boolean agree() {

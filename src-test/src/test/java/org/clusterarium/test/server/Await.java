@@ -23,7 +23,7 @@ public final class Await {
         Awaitility.await(what)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(patience(seconds))
+                .atMost(timeout(seconds))
                 .until(condition::getAsBoolean);
     }
 
@@ -32,15 +32,15 @@ public final class Await {
         try {
             Awaitility.await(what)
                     .pollInterval(Duration.ofMillis(50))
-                    .atMost(patience(seconds))
+                    .atMost(timeout(seconds))
                     .until(condition::getAsBoolean);
         } catch (org.awaitility.core.ConditionTimeoutException e) {
             throw new AssertionError(
-                    "not within " + patience(seconds).toSeconds() + " s: " + what + "\n" + evidence.get(), e);
+                    "not within " + timeout(seconds).toSeconds() + " s: " + what + "\n" + evidence.get(), e);
         }
     }
 
-    private static Duration patience(int seconds) {
+    private static Duration timeout(int seconds) {
         return Duration.ofSeconds((long) FOR_A_BUSY_MACHINE * seconds);
     }
 }

@@ -15,7 +15,7 @@ import org.clusterarium.test.server.RespClient.ErrorReply;
 
 /** A client that follows redirects, as cluster clients do; for one thread. */
 public final class ClusterClient implements AutoCloseable {
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    private static final long TIMEOUT_NANOS = 30_000_000_000L;
     private static final long PAUSE_NANOS = 20_000_000L;
 
     private final List<Integer> seeds;
@@ -55,7 +55,7 @@ public final class ClusterClient implements AutoCloseable {
      * @throws IOException if the connection broke: the command may or may not have been carried out
      */
     public Object call(String key, List<String> command) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
         int slot = slot(key);
         while (true) {
             Object reply = askOwner(slot, command);

@@ -18,7 +18,7 @@ import org.clusterarium.testservers.FreePorts;
 public final class JavaNode {
     private static final List<String> QUICK =
             List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private JavaNode() {}
 
@@ -76,9 +76,9 @@ public final class JavaNode {
                 .redirectOutput(folder.resolve("out.txt").toFile())
                 .start();
         try {
-            Await.until("port " + port + " answers", PATIENCE_SECONDS, () -> serves(port));
+            Await.until("port " + port + " answers", TIMEOUT_SECONDS, () -> serves(port));
             ServerProcess.run(List.of("redis-cli", "-p", Integer.toString(port), "SHUTDOWN", "NOSAVE"), "");
-            if (!node.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || !Files.exists(archive)) {
+            if (!node.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || !Files.exists(archive)) {
                 throw new IOException("no archive: " + Files.readString(folder.resolve("out.txt")));
             }
         } catch (InterruptedException e) {

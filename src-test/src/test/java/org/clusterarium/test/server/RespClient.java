@@ -17,7 +17,7 @@ import java.util.List;
 public final class RespClient implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
     /** A node with {@code appendfsync always} answers when the disk has the write, and a busy disk may take long. */
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final Socket socket = new Socket();
     private final InputStream in;
@@ -32,7 +32,7 @@ public final class RespClient implements AutoCloseable {
 
     /** The same at another address of this machine. */
     public RespClient(String host, int port, String password) throws IOException {
-        this(host, port, password, PATIENCE_MILLIS);
+        this(host, port, password, TIMEOUT_MILLIS);
     }
 
     private RespClient(String host, int port, String password, int replyMillis) throws IOException {

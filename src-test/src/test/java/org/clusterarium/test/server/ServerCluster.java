@@ -19,7 +19,7 @@ import org.clusterarium.testservers.Needed;
 /** Nodes of both kinds as processes, administrated with Debian's redis-cli only. */
 public final class ServerCluster implements AutoCloseable {
     private static final int NODE_TIMEOUT_MILLIS = 1500;
-    private static final int PATIENCE_SECONDS = 40;
+    private static final int TIMEOUT_SECONDS = 40;
     private static final int SPARE_PORTS = 2;
 
     private final Path folder;
@@ -139,13 +139,13 @@ public final class ServerCluster implements AutoCloseable {
         for (ServerProcess node : nodes) {
             Await.until(
                     "cluster ok, with " + all + " nodes, at " + node.address(),
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> node.clusterIsOk()
                             && node.field("cluster_known_nodes", "CLUSTER", "INFO")
                                     .equals(all),
                     this::evidence);
         }
-        Await.until("redis-cli finds the cluster in order", PATIENCE_SECONDS, this::isInOrder, this::evidence);
+        Await.until("redis-cli finds the cluster in order", TIMEOUT_SECONDS, this::isInOrder, this::evidence);
     }
 
     private boolean isInOrder() {
@@ -173,7 +173,7 @@ public final class ServerCluster implements AutoCloseable {
         String port = Integer.toString(master.port());
         Await.until(
                 replica.address() + " follows " + master.address(),
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> {
                     String info = replica.ask("INFO", "replication");
                     return info.contains("master_link_status:up") && info.contains("master_port:" + port);
@@ -181,7 +181,7 @@ public final class ServerCluster implements AutoCloseable {
                 this::evidence);
         Await.until(
                 master.address() + " counts " + replica.address(),
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> master.ask("INFO", "replication").contains("port=" + replica.port() + ",state=online"),
                 this::evidence);
     }
@@ -191,7 +191,7 @@ public final class ServerCluster implements AutoCloseable {
         long[] nextNanos = {System.nanoTime()};
         Await.until(
                 replica.address() + " is promoted",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> {
                     // OK only promises an attempt of five seconds, which a busy machine may miss: then one asks again
                     if (!isMaster(replica) && System.nanoTime() - nextNanos[0] >= 0) {
@@ -211,7 +211,7 @@ public final class ServerCluster implements AutoCloseable {
         awaitMaster(replica);
         for (ServerProcess node : nodes) {
             if (node != master) {
-                Await.until("cluster ok at " + node.address(), PATIENCE_SECONDS, node::clusterIsOk, this::evidence);
+                Await.until("cluster ok at " + node.address(), TIMEOUT_SECONDS, node::clusterIsOk, this::evidence);
             }
         }
         master.restart();
@@ -220,7 +220,7 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     private void awaitMaster(ServerProcess replica) {
-        Await.until(replica.address() + " is promoted", PATIENCE_SECONDS, () -> isMaster(replica), this::evidence);
+        Await.until(replica.address() + " is promoted", TIMEOUT_SECONDS, () -> isMaster(replica), this::evidence);
     }
 
     private static boolean isMaster(ServerProcess node) {

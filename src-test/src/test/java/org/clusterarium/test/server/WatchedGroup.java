@@ -17,7 +17,7 @@ import org.clusterarium.testservers.FreePorts;
 public final class WatchedGroup implements AutoCloseable {
     public static final String NAME = "mymaster";
 
-    private static final int PATIENCE_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = 90;
     private static final int HOSTS = 3;
 
     private final Kind servers;
@@ -49,7 +49,7 @@ public final class WatchedGroup implements AutoCloseable {
             int replica = host;
             Await.until(
                     "a replica follows",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> server(replica, "INFO", "replication").contains("master_link_status:up"));
         }
         for (int host = 1; host <= HOSTS; host++) {
@@ -59,7 +59,7 @@ public final class WatchedGroup implements AutoCloseable {
             int sentinel = host;
             Await.until(
                     "Sentinels know each other",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> sentinel(sentinel, "INFO", "sentinel")
                             .contains("status=ok,address=" + address(1) + ":" + port + ",slaves=2,sentinels=3"));
             assertThat(sentinel(sentinel, "SENTINEL", "DEBUG", "INFO-PERIOD", "500"))
@@ -124,7 +124,7 @@ public final class WatchedGroup implements AutoCloseable {
                     .start();
             processes.add(process);
             Await.until(
-                    "it answers", PATIENCE_SECONDS, () -> ask(host, at, "PING").equals("PONG"));
+                    "it answers", TIMEOUT_SECONDS, () -> ask(host, at, "PING").equals("PONG"));
             return process;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("nightly")
 class AccessibilityTest {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final long SECOND = 1_000_000;
     /** Those that a deployment does not have are left out by the window. */
     private static final List<String> PAGES = List.of(
@@ -144,14 +144,14 @@ class AccessibilityTest {
             window.onFx(item::fire);
             Await.until(
                     item.getId() + " has its form",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> window.get(() -> !window.find(".wizard-form").isEmpty()));
             examine(item.getId());
             window.key(KeyCode.ESCAPE);
         }
         window.press("wizard.failover");
         Button stage = (Button) window.node("wizard-next");
-        Await.until("a plan is made", PATIENCE_SECONDS, () -> window.get(() -> !stage.isDisabled()));
+        Await.until("a plan is made", TIMEOUT_SECONDS, () -> window.get(() -> !stage.isDisabled()));
         window.onFx(stage::fire);
         window.node("operation-apply");
         examine("staged-plan");

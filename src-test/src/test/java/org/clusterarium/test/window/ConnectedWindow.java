@@ -34,7 +34,7 @@ import org.testfx.api.FxRobot;
 
 /** The composed window that connects to servers of others, and a person before it with mouse and keyboard. */
 final class ConnectedWindow implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final FxRobot robot = new FxRobot();
     private final WindowViewModel window;
@@ -83,9 +83,9 @@ final class ConnectedWindow implements AutoCloseable {
         press("connect");
         type("connect-seeds", address);
         click("connect-connect");
-        Await.until(nodes + " nodes answer", PATIENCE_SECONDS, () -> answering() == nodes);
+        Await.until(nodes + " nodes answer", TIMEOUT_SECONDS, () -> answering() == nodes);
         click("mode-pill");
-        Await.until("the mode is OPERATE", PATIENCE_SECONDS, () -> mode() == ConnectionMode.OPERATE);
+        Await.until("the mode is OPERATE", TIMEOUT_SECONDS, () -> mode() == ConnectionMode.OPERATE);
     }
 
     /** Judges the deployments that are open now, as the application does, and shows the page of all. */
@@ -105,7 +105,7 @@ final class ConnectedWindow implements AutoCloseable {
     void click(String id) {
         Await.until(
                 "#" + id + " can be used",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> get(() ->
                         lookup(id).filter(control -> !control.isDisabled()).isPresent()),
                 this::evidence);
@@ -149,7 +149,7 @@ final class ConnectedWindow implements AutoCloseable {
     /** A point on the screen when it moves no more: what was opened or closed a moment ago gives or takes room with the next frames. */
     Point2D still(Supplier<Point2D> place) {
         AtomicReference<Point2D> last = new AtomicReference<>(Point2D.ZERO);
-        Await.until("the window stands still", PATIENCE_SECONDS, () -> {
+        Await.until("the window stands still", TIMEOUT_SECONDS, () -> {
             Point2D now = get(() -> {
                 layOut(0);
                 return place.get();
@@ -178,7 +178,7 @@ final class ConnectedWindow implements AutoCloseable {
         AtomicReference<Optional<Node>> seen = new AtomicReference<>(Optional.empty());
         Await.until(
                 "#" + id + " is in the window",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> seen.updateAndGet(none -> get(() -> lookup(id))).isPresent(),
                 this::evidence);
         return seen.get().orElseThrow();
@@ -216,7 +216,7 @@ final class ConnectedWindow implements AutoCloseable {
     }
 
     void awaitText(String id, String part) {
-        Await.until(id + " says " + part, PATIENCE_SECONDS, () -> text(id).contains(part), () -> text(id));
+        Await.until(id + " says " + part, TIMEOUT_SECONDS, () -> text(id).contains(part), () -> text(id));
     }
 
     /** All texts in a control. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A student without any other software adds a node to a lab, and removes it again. */
 @Tag("slow")
 class LabNodesWindowTest {
-    private static final int PATIENCE_SECONDS = 180;
+    private static final int TIMEOUT_SECONDS = 180;
 
     @TempDir
     private Path folder;
@@ -173,7 +173,7 @@ class LabNodesWindowTest {
         window.picture("lab-new-host");
         window.click("wizard-next");
         await(window, "the host is there", () -> now(window).hosts().size() == 4);
-        Await.until("the second page is shown", PATIENCE_SECONDS, () -> !window.isShown("add-node-host"));
+        Await.until("the second page is shown", TIMEOUT_SECONDS, () -> !window.isShown("add-node-host"));
     }
 
     /** How many Sentinels each of them can count on. */
@@ -192,7 +192,7 @@ class LabNodesWindowTest {
     }
 
     private static void await(ConnectedWindow window, String what, Supplier<Boolean> condition) {
-        Await.until(what, PATIENCE_SECONDS, () -> window.get(condition));
+        Await.until(what, TIMEOUT_SECONDS, () -> window.get(condition));
     }
 
     private static void apply(ConnectedWindow window) {
@@ -208,7 +208,7 @@ class LabNodesWindowTest {
     private static void finish(ConnectedWindow window) {
         Await.until(
                 "the plan is done",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> window.text("operation-phase").contains("DONE"));
         window.click("operation-close");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** After a failover, one click brings a lab back to where it began. */
 @Tag("slow")
 class LabRepairWindowTest {
-    private static final int PATIENCE_SECONDS = 180;
+    private static final int TIMEOUT_SECONDS = 180;
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class LabRepairWindowTest {
 
             window.press("healAll");
 
-            Await.until("the failover is done", PATIENCE_SECONDS, () -> window.isShown("operation-close"));
+            Await.until("the failover is done", TIMEOUT_SECONDS, () -> window.isShown("operation-close"));
             assertThat(window.text("operation-phase")).contains("DONE");
             awaitMaster(window, "A");
             window.picture("lab-repaired-" + kind);
@@ -70,7 +70,7 @@ class LabRepairWindowTest {
             window.awaitText("doctor", "Promote a replica");
             Await.until(
                     "one finding is left",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> window.get(() -> window.find(".doctor-card").size() == 1));
             window.picture("lab-finding-button");
 
@@ -83,7 +83,7 @@ class LabRepairWindowTest {
     private static void awaitMaster(ConnectedWindow window, String name) {
         Await.until(
                 name + " is a master",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> window.get(() -> {
                     DeploymentSnapshot now = window.window().moment().snapshot().get();
                     return now.topology().masters().stream()

@@ -22,7 +22,7 @@ import org.testfx.api.FxRobot;
 
 /** The composed window on a real embedded lab, and a user before it. */
 public final class LabWindow implements AutoCloseable {
-    private static final int FX_PATIENCE_SECONDS = 60;
+    private static final int FX_TIMEOUT_SECONDS = 60;
 
     private final FxRobot robot = new FxRobot();
     private final LabSession session;
@@ -86,7 +86,7 @@ public final class LabWindow implements AutoCloseable {
     Node node(String id) {
         Await.until(
                 "#" + id + " is in the window",
-                FX_PATIENCE_SECONDS,
+                FX_TIMEOUT_SECONDS,
                 () -> onFx(() -> stage.getScene().lookup("#" + id)) != null);
         return onFx(() -> stage.getScene().lookup("#" + id));
     }
@@ -122,7 +122,7 @@ public final class LabWindow implements AutoCloseable {
                 result.completeExceptionally(failure);
             }
         });
-        return result.orTimeout(FX_PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return result.orTimeout(FX_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override

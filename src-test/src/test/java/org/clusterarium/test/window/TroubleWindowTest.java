@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Troubles of real servers about which the window once said something wrong. */
 @Tag("nightly")
 class TroubleWindowTest {
-    private static final int PATIENCE_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = 90;
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class TroubleWindowTest {
             cluster.node(2).ask("CLUSTER", "DELSLOTS", "12001");
             Await.until(
                     "a fix is offered",
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     () -> window.get(() -> window.find(".doctor-plan").stream()
                             .findFirst()
                             .map(button -> {
@@ -52,7 +52,7 @@ class TroubleWindowTest {
                             .orElse(false)));
             window.node("operation-apply");
             long staged = now(window);
-            Await.until("the window has asked again", PATIENCE_SECONDS, () -> now(window) > staged + 2_000_000);
+            Await.until("the window has asked again", TIMEOUT_SECONDS, () -> now(window) > staged + 2_000_000);
 
             assertThat(window.text("staged-plan")).doesNotContain("cluster changed");
             window.click("operation-apply");

@@ -37,7 +37,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** A new user does the whole job with the mouse. After each step, the picture must agree with what the nodes say of themselves. */
 class WholeJobWindowTest {
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
     /** Long enough for nodes that share a busy machine with other tests. */
     private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -79,7 +79,7 @@ class WholeJobWindowTest {
         window.click("picture-menu-host02");
         Await.until(
                 "its menu is open",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> window.robot().lookup("Boot host02").tryQuery().isPresent());
         window.robot().clickOn("Boot host02");
         await("B follows it", () -> actor("B").kind() == Actor.Kind.REPLICA);
@@ -137,7 +137,7 @@ class WholeJobWindowTest {
         window.robot().clickOn(placeOf("D"), MouseButton.SECONDARY);
         Await.until(
                 "its menu is open",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> window.robot().lookup("#open-remove-node").tryQuery().isPresent());
         window.robot().clickOn("#open-remove-node");
         window.click("wizard-next");
@@ -225,7 +225,7 @@ class WholeJobWindowTest {
         window.click("operation-apply");
         Await.until(
                 "the plan is done",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> window.text("operation-phase").contains("DONE"),
                 () -> window.text("running-operation"));
         window.click("operation-close");
@@ -238,7 +238,7 @@ class WholeJobWindowTest {
                 .toList());
         Await.until(
                 "the picture agrees with " + servers + " servers",
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 () -> up.get().size() == servers
                         && up.get().stream().allMatch(actor -> drawn(actor).equals(told(actor.address()))),
                 () -> up.get().stream()
@@ -281,10 +281,10 @@ class WholeJobWindowTest {
     }
 
     private static Jedis connect(NodeAddress server) {
-        return new Jedis(server.host(), server.port(), PATIENCE_SECONDS * 1_000);
+        return new Jedis(server.host(), server.port(), TIMEOUT_SECONDS * 1_000);
     }
 
     private void await(String what, Supplier<Boolean> condition) {
-        Await.until(what, PATIENCE_SECONDS, () -> window.get(condition));
+        Await.until(what, TIMEOUT_SECONDS, () -> window.get(condition));
     }
 }

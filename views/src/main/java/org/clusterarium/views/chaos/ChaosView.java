@@ -30,7 +30,7 @@ import org.clusterarium.views.words.Quantities;
 /** The chaos panel: switches of hosts, nodes and the network. */
 public final class ChaosView extends VBox {
     /** More hosts are scrolled, or they would push the story out of the window. */
-    private static final int MOST_CARDS = 4;
+    private static final int MAX_CARDS = 4;
 
     private final ChaosViewModel viewModel;
     private final Messages messages;
@@ -119,7 +119,7 @@ public final class ChaosView extends VBox {
             cards.getChildren().setAll(made);
             // first out of this box, so that the others keep their places
             getChildren().remove(1);
-            getChildren().add(1, made.size() > MOST_CARDS ? scrolled(cards) : cards);
+            getChildren().add(1, made.size() > MAX_CARDS ? scrolled(cards) : cards);
         }
         for (int i = 0; i < hosts.size(); i++) {
             ((HostControlCard) cards.getChildren().get(i)).show(hosts.get(i), obstacle);

@@ -19,7 +19,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class GroupsView extends HBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
     /** More hosts are cut off from their menus. */
-    private static final int MOST_HOSTS = 12;
+    private static final int MAX_HOSTS = 12;
 
     private final LabControl lab;
     private final ToggleButton opener = new ToggleButton("", new FontIcon("mdi2l-lan-disconnect"));
@@ -108,7 +108,7 @@ final class GroupsView extends HBox {
     }
 
     private void include(List<HostControl> now) {
-        boolean isPossible = now.size() > 1 && now.size() <= MOST_HOSTS;
+        boolean isPossible = now.size() > 1 && now.size() <= MAX_HOSTS;
         Parts.show(opener, isPossible);
         Parts.show(this, isPossible && opener.isSelected());
     }

@@ -53,7 +53,7 @@ final class KeySentences {
     /** An answer stays until the next one comes, so that it can be read. */
     private MomentSentence onTheWay(KeyTrail trail, KeyJourney journey, long nowMicros, NodeNames names) {
         List<KeyJourney.Leg> answers = journey.legs().stream()
-                .filter(leg -> leg.way() == KeyJourney.Way.TO_CLIENT && leg.leavesMicros() <= nowMicros)
+                .filter(leg -> leg.way() == KeyJourney.Direction.TO_CLIENT && leg.leavesMicros() <= nowMicros)
                 .toList();
         KeyCommand hop = answers.isEmpty()
                 ? journey.legs().getFirst().hop()
@@ -62,7 +62,7 @@ final class KeySentences {
         String node = names.of(hop.node());
         String slot = Integer.toString(trail.slot());
         if (answers.isEmpty()) {
-            boolean hasSlots = journey.legs().getFirst().way() == KeyJourney.Way.TO_SLOT;
+            boolean hasSlots = journey.legs().getFirst().way() == KeyJourney.Direction.TO_SLOT;
             String key = nowMicros >= journey.endMicros() ? "key.PENDING" : hasSlots ? "key.sent.slot" : "key.sent";
             return say(key, command, node, trail.key(), slot);
         }

@@ -16,7 +16,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** Says in one or two short sentences what happens at a moment, and what it waits for. Needs no toolkit. */
 public final class MomentWriter {
-    private static final int MOST_LISTED = 3;
+    private static final int MAX_LISTED = 3;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -26,7 +26,7 @@ public final class MomentWriter {
     public MomentWriter(Locale language) {
         messages = Messages.of(MomentWriter.class, "Chaos", language);
         quantities = new Quantities(language);
-        findings = new FindingWords(language, NodeId::shortForm, MOST_LISTED);
+        findings = new FindingWords(language, NodeId::shortForm, MAX_LISTED);
         groups = new GroupMoment(messages);
     }
 
@@ -133,7 +133,7 @@ public final class MomentWriter {
     }
 
     private String list(List<NodeId> nodes, NodeNames names) {
-        return new FindingWords(messages.locale(), names::of, MOST_LISTED).nodes(nodes);
+        return new FindingWords(messages.locale(), names::of, MAX_LISTED).nodes(nodes);
     }
 
     private String slots(SlotSet slots) {

@@ -97,7 +97,7 @@ final class PlacementRepair {
     private static boolean sentinelsWouldPromote(DeploymentSnapshot now, NodeId heir) {
         return now.topology().node(heir).flatMap(node -> now.sentinels().nameOf(node.address())).stream()
                 .flatMap(name -> now.sentinels().opinions(name).stream())
-                .allMatch(opinion -> opinion.master().heirs().stream()
+                .allMatch(opinion -> opinion.master().promotableReplicas().stream()
                         .anyMatch(replica ->
                                 AddressId.of(replica.instance().address()).equals(heir)));
     }

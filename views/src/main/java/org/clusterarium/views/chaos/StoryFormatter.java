@@ -41,7 +41,7 @@ public final class StoryFormatter {
     /** Equal events of several Sentinels within this time are one sentence. */
     private static final long ONE_EVENT_MICROS = 1_000_000;
 
-    private static final int MOST_VOTES_TOLD = 5;
+    private static final int MAX_VOTES_TOLD = 5;
     private static final int TIME_COLUMN = 10;
 
     private final Messages messages;
@@ -177,7 +177,7 @@ public final class StoryFormatter {
         }
         Set<StoryStep> leftOut = new HashSet<>();
         for (List<StoryStep> votes : elections.values()) {
-            if (votes.size() > MOST_VOTES_TOLD) {
+            if (votes.size() > MAX_VOTES_TOLD) {
                 List<StoryStep> counted =
                         votes.stream().filter(vote -> vote.needed() > 0).toList();
                 leftOut.addAll(votes);

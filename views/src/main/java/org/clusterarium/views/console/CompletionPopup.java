@@ -10,7 +10,7 @@ import javafx.stage.Popup;
 
 /** Words that a line can go on with, above it. The keys stay with the line. */
 final class CompletionPopup {
-    private static final int MOST_ROWS = 8;
+    private static final int MAX_ROWS = 8;
     private static final double ROW_EM = 2;
 
     private final Popup popup = new Popup();
@@ -38,7 +38,7 @@ final class CompletionPopup {
             popup.hide();
             return;
         }
-        double height = Math.min(MOST_ROWS, words.size()) * list.getFixedCellSize() + 4;
+        double height = Math.min(MAX_ROWS, words.size()) * list.getFixedCellSize() + 4;
         list.setPrefHeight(height);
         list.scrollTo(0);
         popup.show(line, place.getMinX(), place.getMinY() - height - 2);
@@ -58,7 +58,7 @@ final class CompletionPopup {
         int at = list.getSelectionModel().getSelectedIndex();
         int next = at < 0 && step < 0 ? size - 1 : Math.floorMod(at + step, size);
         list.getSelectionModel().select(next);
-        list.scrollTo(Math.max(0, next - MOST_ROWS / 2));
+        list.scrollTo(Math.max(0, next - MAX_ROWS / 2));
     }
 
     Optional<String> chosen() {

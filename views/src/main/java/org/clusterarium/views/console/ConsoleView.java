@@ -36,7 +36,7 @@ public final class ConsoleView extends StackPane {
     private static final KeyCombination CLEAR = KeyCombination.valueOf("Shortcut+L");
     private static final KeyCombination AGREE = KeyCombination.valueOf("Shortcut+Enter");
     /** Shorter commands need no sign that they are under way. */
-    private static final long PATIENCE_MICROS = 300_000;
+    private static final long TIMEOUT_MICROS = 300_000;
 
     private final ConsoleViewModel viewModel;
     private final ConsoleWords words;
@@ -130,7 +130,7 @@ public final class ConsoleView extends StackPane {
         }
         boolean isRunning = viewModel.state().get() instanceof State.Running;
         runningMicros = isRunning ? runningMicros + elapsedWallMicros : 0;
-        if (runningMicros > PATIENCE_MICROS && !waiting.isVisible()) {
+        if (runningMicros > TIMEOUT_MICROS && !waiting.isVisible()) {
             showWaiting(texts.get("running"), false);
         }
     }

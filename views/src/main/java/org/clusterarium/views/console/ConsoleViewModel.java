@@ -43,7 +43,7 @@ public final class ConsoleViewModel {
     /** A server needs some milliseconds to write a value of this size, and its clients wait meanwhile. */
     static final long LARGE_BYTES = 4 << 20;
 
-    private static final int MOST_ENTRIES = 200;
+    private static final int MAX_ENTRIES = 200;
 
     private final MomentViewModel moment;
     private final Executor windowThread;
@@ -247,7 +247,7 @@ public final class ConsoleViewModel {
                         .toList());
         run(line, question, nodes, replies -> {
             long bytes = replies.stream()
-                    .mapToLong(answer -> answer.reply() instanceof NodeReply.Whole size ? size.value() : 0)
+                    .mapToLong(answer -> answer.reply() instanceof NodeReply.Int size ? size.value() : 0)
                     .max()
                     .orElse(0);
             if (bytes > LARGE_BYTES) {
@@ -317,7 +317,7 @@ public final class ConsoleViewModel {
 
     private void add(Entry entry) {
         output.add(entry);
-        if (output.size() > MOST_ENTRIES) {
+        if (output.size() > MAX_ENTRIES) {
             output.removeFirst();
         }
     }

@@ -18,9 +18,9 @@ import org.clusterarium.views.words.Quantities;
 /** The output of the console as text, and its questions. */
 final class ConsoleWords {
     /** More addresses say less than their number. */
-    private static final int MOST_NODES = 2;
+    private static final int MAX_NODES = 2;
     /** Longer answers would make the window slow. */
-    private static final int MOST_CHARACTERS = 200_000;
+    private static final int MAX_CHARACTERS = 200_000;
 
     private final Messages texts;
     private final CommandWords refusals;
@@ -58,14 +58,14 @@ final class ConsoleWords {
 
     private String text(NodeReply reply, boolean isJson) {
         String text = isJson ? ReplyText.json(reply, "\n") : ReplyText.of(reply).replace("\r\n", "\n");
-        return text.length() <= MOST_CHARACTERS
+        return text.length() <= MAX_CHARACTERS
                 ? text
-                : text.substring(0, MOST_CHARACTERS) + "\n"
-                        + texts.get("more", quantities.count(text.length() - MOST_CHARACTERS));
+                : text.substring(0, MAX_CHARACTERS) + "\n"
+                        + texts.get("more", quantities.count(text.length() - MAX_CHARACTERS));
     }
 
     private String nodes(List<NodeAddress> nodes) {
-        return nodes.size() > MOST_NODES
+        return nodes.size() > MAX_NODES
                 ? texts.get("nodes", nodes.size())
                 : nodes.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", "));
     }

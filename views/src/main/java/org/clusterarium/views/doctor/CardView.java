@@ -40,15 +40,15 @@ final class CardView extends VBox {
      * @param open opens a wizard or page
      * @param accept takes the kind of a risk, and the reason why the user accepts it
      */
-    record Way(
+    record Actions(
             SelectionViewModel selection,
             Optional<Runnable> plan,
             Consumer<FindingAction> open,
             BiConsumer<String, String> accept) {}
 
-    private static final int MOST_LINKS = 2;
+    private static final int MAX_LINKS = 2;
 
-    CardView(DoctorReport.Card card, Messages texts, Way way) {
+    CardView(DoctorReport.Card card, Messages texts, Actions way) {
         DoctorReport.Condition condition = DoctorReport.Condition.of(card.severity());
         getStyleClass().add("doctor-card");
         Pill.setTone(this, condition.tone);
@@ -71,7 +71,7 @@ final class CardView extends VBox {
                 LinkedTitle.follow(link, there);
                 row.getChildren().add(link);
             });
-            getChildren().add(what.others().size() > MOST_LINKS ? folded(row, texts) : row);
+            getChildren().add(what.others().size() > MAX_LINKS ? folded(row, texts) : row);
         }
         Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
@@ -115,32 +115,32 @@ final class CardView extends VBox {
         return button;
     }
 
-    private static Map<String, LinkedTitle.Way> ways(
+    private static Map<String, LinkedTitle.Link> ways(
             DoctorReport.Card card, Messages texts, SelectionViewModel chosen) {
-        Map<String, LinkedTitle.Way> ways = new LinkedHashMap<>();
+        Map<String, LinkedTitle.Link> ways = new LinkedHashMap<>();
         for (DoctorReport.NodeLink node : card.nodes()) {
             ways.put(
                     node.name(),
-                    new LinkedTitle.Way(
+                    new LinkedTitle.Link(
                             texts.get("node.help"), () -> chosen.node().set(Optional.of(node.id()))));
         }
         card.slot()
                 .ifPresent(slot -> ways.put(
                         texts.get("slot", Integer.toString(slot)),
-                        new LinkedTitle.Way(
+                        new LinkedTitle.Link(
                                 texts.get("slot.help"), () -> chosen.slot().set(slot))));
         return ways;
     }
 
     /** What a finding says, in which the names of nodes and slots lead to them. */
     static final class LinkedTitle extends TextFlow {
-        private final Map<String, Way> others;
+        private final Map<String, Link> others;
 
         /** @param help what happens there */
-        record Way(String help, Runnable go) {}
+        record Link(String help, Runnable go) {}
 
         /** @param ways where each name leads to */
-        LinkedTitle(String text, Map<String, Way> ways) {
+        LinkedTitle(String text, Map<String, Link> ways) {
             others = new LinkedHashMap<>(ways);
             getStyleClass().add("doctor-what");
             // the longest first: one name may be the beginning of another
@@ -164,14 +164,14 @@ final class CardView extends VBox {
             getChildren().setAll(parts);
         }
 
-        static void follow(ButtonBase link, Way way) {
+        static void follow(ButtonBase link, Link way) {
             link.setMnemonicParsing(false);
             link.setTooltip(new Tooltip(way.help()));
             link.setOnAction(event -> way.go().run());
         }
 
         /** Ways that the text does not name. */
-        Map<String, Way> others() {
+        Map<String, Link> others() {
             return others;
         }
     }

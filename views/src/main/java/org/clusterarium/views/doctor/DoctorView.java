@@ -25,11 +25,11 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** What is wrong with the cluster: the areas that were looked at, and a card for each finding. */
 public final class DoctorView extends VBox {
     /** An operation has a thousand slots open at a time: the window would stand still for seconds to draw a card for each. */
-    private static final int MOST_CARDS = 50;
+    private static final int MAX_CARDS = 50;
 
     private final DoctorViewModel viewModel;
     private final Messages texts;
-    private final CardView.Way way;
+    private final CardView.Actions way;
     private final Label title = Parts.paragraph("", "muted", "small");
     private final Button examine;
     private final ProgressBar progress = new ProgressBar(ProgressBar.INDETERMINATE_PROGRESS);
@@ -43,7 +43,7 @@ public final class DoctorView extends VBox {
     public DoctorView(DoctorViewModel viewModel, SelectionViewModel selection, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
-        way = new CardView.Way(
+        way = new CardView.Actions(
                 selection,
                 viewModel.canPlan() ? Optional.of(viewModel::planFix) : Optional.empty(),
                 viewModel::open,
@@ -119,9 +119,9 @@ public final class DoctorView extends VBox {
         if (report.cards().isEmpty()) {
             parts.add(muted(texts.get("healthy.help")));
         }
-        report.cards().stream().limit(MOST_CARDS).forEach(card -> parts.add(new CardView(card, texts, way)));
-        if (report.cards().size() > MOST_CARDS) {
-            parts.add(muted(texts.get("more", report.cards().size() - MOST_CARDS)));
+        report.cards().stream().limit(MAX_CARDS).forEach(card -> parts.add(new CardView(card, texts, way)));
+        if (report.cards().size() > MAX_CARDS) {
+            parts.add(muted(texts.get("more", report.cards().size() - MAX_CARDS)));
         }
         if (!report.accepted().isEmpty()) {
             parts.add(heading("accepted.title"));

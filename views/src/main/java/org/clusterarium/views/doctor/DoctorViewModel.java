@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -33,8 +33,8 @@ public final class DoctorViewModel {
     private final ReportWriter writer;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private Optional<BiConsumer<Plan, ClusterSurvey>> stage = Optional.empty();
-    private HealthViewModel.Seen told = HealthViewModel.Seen.NOTHING;
-    private Optional<Standing> standing = Optional.empty();
+    private HealthViewModel.State told = HealthViewModel.State.NOTHING;
+    private Optional<HealthVerdict> standing = Optional.empty();
 
     /** @param zone in which times of day are told */
     public DoctorViewModel(HealthViewModel health, MomentViewModel moment, Messages texts, ZoneId zone) {
@@ -105,7 +105,7 @@ public final class DoctorViewModel {
     }
 
     private void tell() {
-        HealthViewModel.Seen now = health.seen().get();
+        HealthViewModel.State now = health.seen().get();
         if (now == told && standing.equals(health.standing().get())) {
             return;
         }
@@ -116,6 +116,6 @@ public final class DoctorViewModel {
                 now.diagnosis().flatMap(made -> standing.map(one -> writer.write(made, one, names))),
                 now.isExamining(),
                 now.failure(),
-                standing.filter(Standing::isOperating).isPresent()));
+                standing.filter(HealthVerdict::isOperating).isPresent()));
     }
 }

@@ -23,9 +23,9 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.Examination;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -54,8 +54,8 @@ public final class HealthViewModel {
      * @param isExamining whether the servers are being asked
      * @param failure why they could not be asked the last time
      */
-    record Seen(Optional<Diagnosis> diagnosis, boolean isExamining, Optional<String> failure) {
-        static final Seen NOTHING = new Seen(Optional.empty(), false, Optional.empty());
+    record State(Optional<Diagnosis> diagnosis, boolean isExamining, Optional<String> failure) {
+        static final State NOTHING = new State(Optional.empty(), false, Optional.empty());
     }
 
     private final MomentViewModel moment;
@@ -63,8 +63,8 @@ public final class HealthViewModel {
     private final BlockedNodes blocked;
     private final Supplier<Optional<OperationState>> operation;
     private final Supplier<Optional<Connections>> connections;
-    private final ReadOnlyObjectWrapper<Optional<Standing>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Seen> seen = new ReadOnlyObjectWrapper<>(Seen.NOTHING);
+    private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<State> seen = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
     private Optional<Monitor> monitor = Optional.empty();
     private Optional<DeploymentSnapshot> judged = Optional.empty();
@@ -111,11 +111,11 @@ public final class HealthViewModel {
     }
 
     /** Empty while nothing is shown, or nothing was seen of it yet. */
-    public ReadOnlyObjectProperty<Optional<Standing>> standing() {
+    public ReadOnlyObjectProperty<Optional<HealthVerdict>> standing() {
         return standing.getReadOnlyProperty();
     }
 
-    ReadOnlyObjectProperty<Seen> seen() {
+    ReadOnlyObjectProperty<State> seen() {
         return seen.getReadOnlyProperty();
     }
 
@@ -164,7 +164,7 @@ public final class HealthViewModel {
             HealthState state = standing.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
             boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isAttended);
             if (hasEnded || known.isSurveying() != seen.get().isExamining()) {
-                seen.set(new Seen(seen.get().diagnosis(), known.isSurveying(), known.failure()));
+                seen.set(new State(seen.get().diagnosis(), known.isSurveying(), known.failure()));
             }
             if (hasEnded) {
                 judge(now);
@@ -212,7 +212,7 @@ public final class HealthViewModel {
         isChecking = false;
         judged = Optional.empty();
         monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
-        seen.set(Seen.NOTHING);
+        seen.set(State.NOTHING);
         standing.set(Optional.empty());
     }
 
@@ -231,7 +231,7 @@ public final class HealthViewModel {
         if (before == now && nodes > MANY_NODES) {
             return sinceJudgedMicros >= Monitor.TROUBLE_PAUSE_MICROS;
         }
-        boolean isSame = before == now || Examination.isAlike(before, now) && !hasEvents(before, now);
+        boolean isSame = before == now || SurveyResult.isAlike(before, now) && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
     }
 
@@ -276,7 +276,7 @@ public final class HealthViewModel {
         HealthJudge.Checked checked = checks.get();
         Diagnosis made = checked.diagnose(slowNodes());
         Optional<OperationState> underWay = operation.get().filter(any -> moment.live().get());
-        seen.set(new Seen(
+        seen.set(new State(
                 Optional.of(underWay.map(made::during).orElse(made)),
                 seen.get().isExamining(),
                 seen.get().failure()));

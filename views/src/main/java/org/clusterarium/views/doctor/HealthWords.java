@@ -17,7 +17,7 @@ import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -30,8 +30,8 @@ import org.clusterarium.views.words.TroubleWords;
 
 /** The state of a deployment in a word, and its reason in one line. */
 public final class HealthWords {
-    private static final int MOST_REASONS = 2;
-    private static final int MOST_LISTED = 2;
+    private static final int MAX_REASONS = 2;
+    private static final int MAX_LISTED = 2;
 
     private final Messages texts;
     private final DateTimeFormatter clock;
@@ -50,7 +50,7 @@ public final class HealthWords {
     }
 
     /** Why it is so; empty if there is nothing to tell. */
-    public String reason(Standing standing, NodeNames names) {
+    public String reason(HealthVerdict standing, NodeNames names) {
         if (standing.silentSince().orElse(0) > 0) {
             return texts.get("health.silent", time(standing.silentSince().getAsLong()));
         }
@@ -75,7 +75,7 @@ public final class HealthWords {
     }
 
     /** Why the deployment is in its state now. Servers that refuse the login are not silent. */
-    public String reason(Standing standing, NodeNames names, Optional<Deployment> present) {
+    public String reason(HealthVerdict standing, NodeNames names, Optional<Deployment> present) {
         return present.filter(any -> standing.health().state() == HealthState.UNKNOWN)
                 .flatMap(Deployment::remote)
                 .flatMap(RemoteConnection::loginTrouble)
@@ -89,10 +89,10 @@ public final class HealthWords {
     }
 
     private FindingWords findings(Function<NodeId, String> names) {
-        return new FindingWords(texts.locale(), names, MOST_LISTED);
+        return new FindingWords(texts.locale(), names, MAX_LISTED);
     }
 
-    private String announced(Standing standing) {
+    private String announced(HealthVerdict standing) {
         return texts.get("health.announced", minute(standing.allowance().workUntilMicros()));
     }
 
@@ -110,7 +110,7 @@ public final class HealthWords {
         return Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
-    private String worst(Standing standing, NodeNames names) {
+    private String worst(HealthVerdict standing, NodeNames names) {
         FindingWords words = findings(names::of);
         // a master that hangs also holds up those that move keys to it
         boolean hasSilentMaster =
@@ -125,7 +125,7 @@ public final class HealthWords {
                 .map(alike -> words.brief(alike, standing.health().findings())
                         .map(brief -> withShare(brief, alike, standing, names.topology())))
                 .flatMap(Optional::stream)
-                .limit(MOST_REASONS)
+                .limit(MAX_REASONS)
                 .toList();
         return reasons.isEmpty()
                 ? kinds.values().stream()
@@ -144,7 +144,7 @@ public final class HealthWords {
     }
 
     /** Clients may still write to the slots of the other masters. */
-    private String withShare(String brief, List<Finding> alike, Standing standing, ClusterTopology topology) {
+    private String withShare(String brief, List<Finding> alike, HealthVerdict standing, ClusterTopology topology) {
         Finding first = alike.getFirst();
         boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
                 || first instanceof Finding.SlotsOfFailedOwner

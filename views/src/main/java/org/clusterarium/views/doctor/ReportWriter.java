@@ -11,7 +11,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -32,8 +32,8 @@ import org.clusterarium.views.words.TroubleWords;
 
 /** Puts a diagnosis into words. */
 final class ReportWriter {
-    private static final int MOST_LISTED = 3;
-    private static final int MOST_LINKS = 12;
+    private static final int MAX_LISTED = 3;
+    private static final int MAX_LINKS = 12;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -50,10 +50,10 @@ final class ReportWriter {
         health = new HealthWords(texts.locale(), zone);
     }
 
-    DoctorReport write(Diagnosis diagnosis, Standing standing, NodeNames names) {
+    DoctorReport write(Diagnosis diagnosis, HealthVerdict standing, NodeNames names) {
         ClusterTopology merged = diagnosis.merged();
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
-        FindingWords words = new FindingWords(texts.locale(), names::of, MOST_LISTED).among(asked);
+        FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).among(asked);
         boolean repairs =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
@@ -110,7 +110,7 @@ final class ReportWriter {
         List<NodeLink> links = Evidence.nodes(alike).stream()
                 .map(id -> new NodeLink(id, names.of(id)))
                 .sorted(Comparator.comparing(NodeLink::name))
-                .limit(MOST_LINKS)
+                .limit(MAX_LINKS)
                 .toList();
         return new Card(
                 finding.severity(),

@@ -32,13 +32,13 @@ final class FleetIncidents {
     private final FleetWords words;
     private final HistoryWords history;
     private final IncidentWords stories;
-    private final FleetView.Ways ways;
+    private final FleetView.Navigation ways;
     private final Hyperlink worst = new Hyperlink();
     private final Label rest = new Label();
     private final ListView<FleetIncident> list = new ListView<>();
     private List<FleetRow> rows = List.of();
 
-    FleetIncidents(FleetWords words, Locale language, FleetView.Ways ways) {
+    FleetIncidents(FleetWords words, Locale language, FleetView.Navigation ways) {
         this.words = words;
         this.ways = ways;
         history = new HistoryWords(language, ZoneId.systemDefault());

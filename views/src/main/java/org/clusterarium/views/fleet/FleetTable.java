@@ -45,7 +45,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class FleetTable extends TableView<FleetRow> {
     private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** More rows take one line each. */
-    private static final int MOST_TALL = 12;
+    private static final int MAX_TALL = 12;
 
     private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
     private static final double LITTLE_MEMORY = 0.1;
@@ -61,7 +61,7 @@ final class FleetTable extends TableView<FleetRow> {
     private double fittedEm;
     private long movedNanos = System.nanoTime() - POINTING_NANOS;
 
-    FleetTable(FleetWords words, Locale language, FleetView.Ways ways) {
+    FleetTable(FleetWords words, Locale language, FleetView.Navigation ways) {
         addEventFilter(MouseEvent.MOUSE_MOVED, event -> movedNanos = System.nanoTime());
         Consumer<FleetRow> open = ways::open;
         this.words = words;
@@ -100,7 +100,7 @@ final class FleetTable extends TableView<FleetRow> {
     void renew(List<FleetRow> rows) {
         latest.keySet().retainAll(rows.stream().map(FleetRow::name).toList());
         rows.forEach(row -> latest(row).set(row));
-        if (isBrief != rows.size() > MOST_TALL) {
+        if (isBrief != rows.size() > MAX_TALL) {
             isBrief = !isBrief;
             pseudoClassStateChanged(BRIEF, isBrief);
             fit(fittedEm);
@@ -163,7 +163,7 @@ final class FleetTable extends TableView<FleetRow> {
                 Parts.label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
-    private Node problem(FleetRow row, FleetView.Ways ways) {
+    private Node problem(FleetRow row, FleetView.Navigation ways) {
         Label problem = Parts.paragraph(words.problem(row), "fleet-problem");
         if (row.needsPassword()) {
             Button enter = Parts.button(
@@ -185,7 +185,7 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     /** A link. The keyboard reaches it through the menu of the row. */
-    private Node incident(FleetRow row, FleetView.Ways ways) {
+    private Node incident(FleetRow row, FleetView.Navigation ways) {
         Optional<Incident> last = row.lastIncident();
         if (last.isEmpty()) {
             return figure(words.lastIncident(row));

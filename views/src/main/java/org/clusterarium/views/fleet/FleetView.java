@@ -37,7 +37,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The page of all deployments: how the worst is, in one sentence, and a row for each. */
 public final class FleetView extends VBox {
     /** What the page leads to. */
-    public interface Ways {
+    public interface Navigation {
         /** Shows a deployment; connects first if that is necessary. */
         void open(FleetRow row);
 
@@ -66,7 +66,7 @@ public final class FleetView extends VBox {
 
     private final FleetViewModel viewModel;
     private final FleetWords words;
-    private final Ways ways;
+    private final Navigation ways;
     private final StackPane sign = new StackPane();
     private final Label answer = Parts.paragraph("", "page-answer");
     private final Label rest = Parts.paragraph("", "page-detail");
@@ -77,7 +77,7 @@ public final class FleetView extends VBox {
     private final ToggleButton toIncidents = new ToggleButton();
     private final Subscription updates;
 
-    public FleetView(FleetViewModel viewModel, Ways ways, Locale language) {
+    public FleetView(FleetViewModel viewModel, Navigation ways, Locale language) {
         this.viewModel = viewModel;
         this.ways = ways;
         words = new FleetWords(language, ZoneId.systemDefault());

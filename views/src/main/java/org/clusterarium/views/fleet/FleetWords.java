@@ -33,7 +33,7 @@ import org.clusterarium.views.words.TroubleWords;
 /** The sentences about all deployments, in one language. */
 final class FleetWords {
     /** More names would make the first sentence long. */
-    private static final int MOST_NAMED = 2;
+    private static final int MAX_NAMED = 2;
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final int DAYS_OF_WEEK = 6;
@@ -75,7 +75,7 @@ final class FleetWords {
         FleetRow worst = seen.getFirst();
         List<FleetRow> alike =
                 seen.stream().filter(row -> key(row).equals(key(worst))).toList();
-        boolean isNamed = alike.size() <= MOST_NAMED && worst.state().orElseThrow() != HealthState.HEALTHY;
+        boolean isNamed = alike.size() <= MAX_NAMED && worst.state().orElseThrow() != HealthState.HEALTHY;
         String who = alike.stream().map(FleetRow::name).collect(Collectors.joining(texts.get("and")));
         return texts.get(
                 "answer." + key(worst) + (isNamed ? alike.size() == 1 ? ".one" : ".named" : ".many"),

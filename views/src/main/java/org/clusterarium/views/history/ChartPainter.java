@@ -25,9 +25,9 @@ import org.clusterarium.views.theme.Token;
 final class ChartPainter {
     private static final double TICK_EM = 7;
     /** An incident of seconds must be seen in a year. */
-    private static final double LEAST_MARK = 3;
+    private static final double MIN_MARK = 3;
     /** With more lines, the bands of their peaks would hide them. */
-    private static final int MOST_BANDS = 12;
+    private static final int MAX_BANDS = 12;
 
     /** Points of a line that are drawn at once. JavaFX sorts all edges of a shape for each row of pixels, which takes long for a restless line. */
     private static final int PIECE = 16;
@@ -158,7 +158,7 @@ final class ChartPainter {
             xs[2 * count - 1 - at] = xs[at];
             ys[2 * count - 1 - at] = y(point.maximum() / most);
         }
-        if (chart.lines().size() <= MOST_BANDS) {
+        if (chart.lines().size() <= MAX_BANDS) {
             graphics.fillPolygon(xs, ys, 2 * count);
         }
         for (int from = 0; from < count - 1; from += PIECE) {
@@ -192,7 +192,7 @@ final class ChartPainter {
         double from = x(incident.startMicros());
         graphics.setFill(palette.color(Axes.bandColour(incident), 0.13));
         graphics.fillRect(
-                from, top, Math.max(LEAST_MARK, x(incident.endMicros().orElse(review.nowMicros())) - from), height);
+                from, top, Math.max(MIN_MARK, x(incident.endMicros().orElse(review.nowMicros())) - from), height);
         graphics.setFill(palette.color(colour));
         graphics.fillRect(Math.round(from), top, 1, height);
         boolean isOutage = incident.worst() == HealthState.OUTAGE;

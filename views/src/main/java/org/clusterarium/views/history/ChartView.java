@@ -28,14 +28,14 @@ import org.clusterarium.views.theme.Token;
 
 /** The chart of a period with its legend. Pointer and keys move a cursor, zoom, and open a moment. */
 final class ChartView extends VBox {
-    private static final int MOST_NAMED = 12;
+    private static final int MAX_NAMED = 12;
     private static final int CURSOR_STEPS = 96;
     /** A shorter drag is a click, and a click so near to an incident means the incident; in pixels. */
     private static final double NEAR = 5;
 
     private final HistoryViewModel viewModel;
     private final HistoryWords words;
-    private final HistoryView.Ways ways;
+    private final HistoryView.Navigation ways;
     private final CanvasStack canvas = new CanvasStack(2);
     private final FlowPane legend = new FlowPane();
     private Optional<Review> review = Optional.empty();
@@ -47,7 +47,7 @@ final class ChartView extends VBox {
     private int range;
     private List<Object> drawn = List.of();
 
-    ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Ways ways) {
+    ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Navigation ways) {
         this.viewModel = viewModel;
         this.words = words;
         this.ways = ways;
@@ -170,11 +170,11 @@ final class ChartView extends VBox {
 
     /** Names the lines in the legend. With many servers it names those with the highest peaks, so it keeps its order while the cursor moves. */
     private void nameLines(Chart shown, List<Label> entries) {
-        List<Chart.Line> named = shown.lines().size() <= MOST_NAMED
+        List<Chart.Line> named = shown.lines().size() <= MAX_NAMED
                 ? shown.lines()
                 : shown.lines().stream()
                         .sorted(Comparator.comparingLong(line -> -line.series().maximum()))
-                        .limit(MOST_NAMED - 1)
+                        .limit(MAX_NAMED - 1)
                         .toList();
         for (Chart.Line line : named) {
             Optional<Point> point = cursor.isPresent()

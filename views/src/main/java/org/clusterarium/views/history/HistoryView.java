@@ -36,7 +36,7 @@ import org.clusterarium.views.page.PageView;
 /** The page <i>History</i>: what happened in a period, a chart of any figure, and when memory will be full. */
 public final class HistoryView extends StackPane {
     /** Where the page leads. */
-    public interface Ways {
+    public interface Navigation {
         /** Shows the beginning of an incident in the timeline. */
         void open(Incident incident);
 
@@ -73,7 +73,7 @@ public final class HistoryView extends StackPane {
     private final Subscription updates;
 
     /** @param lastMinute makes the charts of the last minute, when the user asks for them */
-    public HistoryView(HistoryViewModel viewModel, Ways ways, Supplier<MetricsView> lastMinute, Locale language) {
+    public HistoryView(HistoryViewModel viewModel, Navigation ways, Supplier<MetricsView> lastMinute, Locale language) {
         this.viewModel = viewModel;
         this.lastMinute = lastMinute;
         words = new HistoryWords(language, ZoneId.systemDefault());

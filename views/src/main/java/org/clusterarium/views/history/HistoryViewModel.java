@@ -36,10 +36,10 @@ public final class HistoryViewModel {
             task -> Thread.ofPlatform().daemon().name("history-reader").start(task);
 
     /** Shorter waits show no progress, in microseconds of wall time. */
-    static final long PATIENCE_MICROS = 300_000;
+    static final long TIMEOUT_MICROS = 300_000;
 
-    private static final long LEAST_REST_MICROS = 10_000_000;
-    private static final long MOST_REST_MICROS = 5 * Period.MINUTE;
+    private static final long MIN_REST_MICROS = 10_000_000;
+    private static final long MAX_REST_MICROS = 5 * Period.MINUTE;
     /** A period is read again when it has moved by about a pixel. */
     private static final int PIXELS = 2_000;
 
@@ -232,7 +232,7 @@ public final class HistoryViewModel {
         boolean isNew = !asked.equals(Optional.of(choice.get()));
         if (isReading) {
             waitedMicros += elapsedWallMicros;
-            slow.set((isAwaited || isNew) && waitedMicros >= PATIENCE_MICROS);
+            slow.set((isAwaited || isNew) && waitedMicros >= TIMEOUT_MICROS);
         } else if (!live.get() && (isNew || isStale())) {
             isAwaited = isNew;
             subject.ifPresent(one -> one.history().ifPresent(history -> ask(history, one.name())));
@@ -242,14 +242,14 @@ public final class HistoryViewModel {
     /** An incident is recorded some seconds after its events. */
     private boolean hasNews() {
         return subject.filter(one -> !one.timeline()
-                        .events(askedMicros - LEAST_REST_MICROS, Long.MAX_VALUE)
+                        .events(askedMicros - MIN_REST_MICROS, Long.MAX_VALUE)
                         .isEmpty())
                 .isPresent();
     }
 
     private boolean isStale() {
-        long rest = Math.clamp(period().spanMicros() / PIXELS, LEAST_REST_MICROS, MOST_REST_MICROS);
-        return (nowMicros() - rest >= askedMicros || (nowMicros() - LEAST_REST_MICROS >= askedMicros && hasNews()))
+        long rest = Math.clamp(period().spanMicros() / PIXELS, MIN_REST_MICROS, MAX_REST_MICROS);
+        return (nowMicros() - rest >= askedMicros || (nowMicros() - MIN_REST_MICROS >= askedMicros && hasNews()))
                 && (period().toMicros() > askedMicros || problem.get().isPresent());
     }
 
@@ -264,7 +264,7 @@ public final class HistoryViewModel {
         isReading = true;
         waitedMicros = 0;
         boolean isForecastDue =
-                now - forecastMicros >= MOST_REST_MICROS && !topology.nodes().isEmpty();
+                now - forecastMicros >= MAX_REST_MICROS && !topology.nodes().isEmpty();
         background.execute(() -> {
             try {
                 Review read = new Review(

@@ -30,7 +30,7 @@ public final class HistoryWords {
     private static final double MOSTLY = 0.97;
 
     private static final double SOON_DAYS = 1.5;
-    private static final int MOST_SENTENCES = 12;
+    private static final int MAX_SENTENCES = 12;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -175,12 +175,12 @@ public final class HistoryWords {
         if (!isWhole) {
             return List.of(new Step("", incidents.summary(incident)));
         }
-        Stream<Step> rest = lines.size() > MOST_SENTENCES
-                ? Stream.of(new Step("", text("incident.more", lines.size() - MOST_SENTENCES)))
+        Stream<Step> rest = lines.size() > MAX_SENTENCES
+                ? Stream.of(new Step("", text("incident.more", lines.size() - MAX_SENTENCES)))
                 : Stream.empty();
         return Stream.concat(
                         lines.stream()
-                                .limit(MOST_SENTENCES)
+                                .limit(MAX_SENTENCES)
                                 .map(line -> new Step(incidents.time(line.timeMicros()), line.text())),
                         rest)
                 .toList();
@@ -192,7 +192,7 @@ public final class HistoryWords {
                 topology.node(id).map(node -> node.address().hostAndPort()).orElse(id.shortForm());
         return switch (forecast) {
             case MemoryForecast.TooEarly early ->
-                List.of(text("forecast.early"), text("forecast.early.why", MemoryForecast.LEAST_DAYS, early.days()));
+                List.of(text("forecast.early"), text("forecast.early.why", MemoryForecast.MIN_DAYS, early.days()));
             case MemoryForecast.Steady steady ->
                 List.of(text("forecast.steady"), text("forecast.steady.why", steady.days()));
             case MemoryForecast.Full full ->

@@ -24,7 +24,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The incidents of a period with their sentences. A click or Enter opens one, Ctrl+C copies it. */
 final class IncidentList extends ListView<Incident> {
     /** With more incidents than this, only the selected one is told step by step. */
-    private static final int MOST_TOLD = 2;
+    private static final int MAX_EXPANDED = 2;
 
     private final HistoryWords words;
     private final Consumer<Incident> open;
@@ -118,7 +118,7 @@ final class IncidentList extends ListView<Incident> {
                 title.setGraphic(icon);
                 title.setText(words.title(incident));
                 lines.getChildren().setAll(title);
-                words.story(incident, IncidentList.this.getItems().size() <= MOST_TOLD || isSelected())
+                words.story(incident, IncidentList.this.getItems().size() <= MAX_EXPANDED || isSelected())
                         .forEach(this::add);
             }
         }

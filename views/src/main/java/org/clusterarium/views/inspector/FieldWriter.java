@@ -24,7 +24,7 @@ import org.clusterarium.views.words.Quantities;
 /** Puts a node or a hash slot into plain words. */
 final class FieldWriter {
     /** Peers without a link that are named; the matrix of beliefs shows all. */
-    private static final int MOST_NAMED = 8;
+    private static final int MAX_NAMED = 8;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -112,7 +112,7 @@ final class FieldWriter {
                 .map(ClusterNode::id)
                 .filter(peer -> !peer.equals(node.id())
                         && snapshot.link(node.id(), peer).isEmpty())
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .map(names::of)
                 .collect(Collectors.joining(", "));
         String count = messages.get("links.value", quantities.count(out), quantities.count(links.size() - out));

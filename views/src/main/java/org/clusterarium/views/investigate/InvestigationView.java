@@ -41,7 +41,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public final class InvestigationView extends StackPane {
     private static final KeyCombination FILTER = KeyCombination.valueOf("Shortcut+F");
     /** Shorter questions need no sign that they are under way. */
-    private static final long PATIENCE_MICROS = 300_000;
+    private static final long TIMEOUT_MICROS = 300_000;
 
     private final Subject subject;
     private final InvestigationViewModel viewModel;
@@ -144,7 +144,7 @@ public final class InvestigationView extends StackPane {
         boolean isFirst = viewModel.state().get().isAsking()
                 && viewModel.state().get().report().isEmpty();
         askingMicros = isFirst ? askingMicros + elapsedWallMicros : 0;
-        if (askingMicros > PATIENCE_MICROS) {
+        if (askingMicros > TIMEOUT_MICROS) {
             page.say(texts.get("asking"), "");
         }
     }

@@ -18,7 +18,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** A field, member or item with its value, which can be changed in its place. */
 final class ElementRow extends VBox {
-    private static final int MOST_ROWS = 12;
+    private static final int MAX_ROWS = 12;
 
     private final KeyType type;
     private final KeyContent.Element element;
@@ -75,7 +75,7 @@ final class ElementRow extends VBox {
         text.getStyleClass().add("mono");
         text.setWrapText(true);
         text.setPrefRowCount((int)
-                Math.clamp(text.getText().length() / 50 + text.getText().lines().count(), 1, MOST_ROWS));
+                Math.clamp(text.getText().length() / 50 + text.getText().lines().count(), 1, MAX_ROWS));
         Button save = new Button(texts.get("save"));
         save.setId("key-save");
         save.setOnAction(event -> change.ifPresent(put -> put.accept(Optional.of(text.getText()))));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.key.KeyDetails;
-import org.clusterarium.model.key.KeySearch.Found;
+import org.clusterarium.model.key.KeySearch.Match;
 import org.clusterarium.model.keyspace.KeyGroup;
 import org.clusterarium.model.keyspace.PrefixNode;
 
@@ -19,14 +19,14 @@ import org.clusterarium.model.keyspace.PrefixNode;
  * @param found empty for a prefix
  * @param children the largest first
  */
-record KeyRow(String name, long keys, long bytes, Optional<Found> found, List<KeyRow> children) {
+record KeyRow(String name, long keys, long bytes, Optional<Match> found, List<KeyRow> children) {
     /** Clients choose the names, and each separator in a name is a level of recursion. */
     private static final int MAX_PREFIX_LENGTH = 200;
 
     /** The uppermost rows, the largest first. A prefix that has only one key gets no row. */
-    static List<KeyRow> tree(List<Found> keys) {
-        Map<String, Found> byPath = new HashMap<>();
-        for (Found key : keys) {
+    static List<KeyRow> tree(List<Match> keys) {
+        Map<String, Match> byPath = new HashMap<>();
+        for (Match key : keys) {
             String name = key.key().name();
             boolean isLong = name.length() > MAX_PREFIX_LENGTH;
             byPath.put(isLong ? name.substring(0, MAX_PREFIX_LENGTH) + " " + byPath.size() : name, key);
@@ -39,10 +39,10 @@ record KeyRow(String name, long keys, long bytes, Optional<Found> found, List<Ke
         return rows(all.children().isEmpty() && all.keys() > 0 ? List.of(all) : all.children(), byPath);
     }
 
-    private static List<KeyRow> rows(List<PrefixNode> nodes, Map<String, Found> byPath) {
+    private static List<KeyRow> rows(List<PrefixNode> nodes, Map<String, Match> byPath) {
         List<KeyRow> rows = new ArrayList<>();
         for (PrefixNode node : nodes) {
-            Optional<Found> key = Optional.ofNullable(node.children().isEmpty() ? byPath.get(node.name()) : null);
+            Optional<Match> key = Optional.ofNullable(node.children().isEmpty() ? byPath.get(node.name()) : null);
             String name = key.map(one -> one.key().name()).orElse(node.name());
             rows.add(new KeyRow(name, node.keys(), node.bytes(), key, rows(node.children(), byPath)));
         }
@@ -50,12 +50,12 @@ record KeyRow(String name, long keys, long bytes, Optional<Found> found, List<Ke
     }
 
     Optional<KeyDetails.Facts> facts() {
-        return found.flatMap(Found::facts);
+        return found.flatMap(Match::facts);
     }
 
     /** Returns the row of this key as its server describes it now. */
     KeyRow with(KeyDetails details) {
-        Found now = new Found(details.key(), details.node(), details.facts());
+        Match now = new Match(details.key(), details.node(), details.facts());
         return new KeyRow(name, keys, Math.max(0, now.bytes()), Optional.of(now), children);
     }
 }

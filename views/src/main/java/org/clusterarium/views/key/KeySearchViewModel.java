@@ -14,7 +14,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 /** Looks for keys by name, and shows what is found until the user has seen enough. */
 public final class KeySearchViewModel {
     /** The most keys that a search lists; with more a person looks for a better pattern. */
-    static final int MOST = 1_000;
+    static final int MAX = 1_000;
 
     private final MomentViewModel moment;
     private final Executor windowThread;
@@ -31,7 +31,7 @@ public final class KeySearchViewModel {
      */
     public record State(
             KeySearch search,
-            List<KeySearch.Found> found,
+            List<KeySearch.Match> found,
             long seen,
             long all,
             boolean isRunning,
@@ -67,7 +67,7 @@ public final class KeySearchViewModel {
     /** Finds keys with such names, at a pace that clients do not notice. */
     public void find(String pattern) {
         search(new KeySearch(
-                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MOST, KeySearch.GENTLE, true));
+                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MAX, KeySearch.GENTLE, true));
     }
 
     /** Lists the first keys, unless this deployment was searched already. Called while the page is shown. */
@@ -79,7 +79,7 @@ public final class KeySearchViewModel {
 
     /** Shows the keys of a slot, the largest first. */
     public void showSlot(int slot) {
-        search(new KeySearch("*", OptionalInt.of(slot), 0, MOST, KeySearch.GENTLE, true));
+        search(new KeySearch("*", OptionalInt.of(slot), 0, MAX, KeySearch.GENTLE, true));
     }
 
     /** Ends the search before this one. */
@@ -100,7 +100,7 @@ public final class KeySearchViewModel {
 
     private final class Progress implements KeySearch.Listener {
         private final KeySearch search;
-        private final List<KeySearch.Found> found = new ArrayList<>();
+        private final List<KeySearch.Match> found = new ArrayList<>();
         private long seen;
         private long all;
         private volatile boolean isStopped;
@@ -111,7 +111,7 @@ public final class KeySearchViewModel {
         }
 
         @Override
-        public synchronized void found(KeySearch.Found key) {
+        public synchronized void found(KeySearch.Match key) {
             found.add(key);
         }
 

@@ -22,7 +22,7 @@ import javafx.scene.input.KeyEvent;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
-import org.clusterarium.model.key.KeySearch.Found;
+import org.clusterarium.model.key.KeySearch.Match;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.page.ShareBar;
@@ -116,7 +116,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
     }
 
     /** Open prefixes stay open, and the chosen row stays chosen. */
-    void show(List<Found> keys) {
+    void show(List<Match> keys) {
         Optional<String> before = chosen().map(KeyRow::name);
         List<KeyRow> rows = KeyRow.tree(keys);
         allBytes = rows.stream().mapToLong(KeyRow::bytes).sum();
@@ -130,7 +130,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
 
     /** Corrects the row of a key, which the user may have changed since the search. */
     void update(KeyDetails details) {
-        find(getRoot(), row -> row.found().map(Found::key).equals(Optional.of(details.key())))
+        find(getRoot(), row -> row.found().map(Match::key).equals(Optional.of(details.key())))
                 .ifPresent(item -> item.setValue(item.getValue().with(details)));
     }
 

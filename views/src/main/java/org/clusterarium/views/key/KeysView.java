@@ -34,7 +34,7 @@ public final class KeysView extends StackPane {
     private final TextField pattern = new TextField();
     private final Button start = Parts.button("key-search", "", this::startOrStop);
     private final Subscription updates;
-    private List<KeySearch.Found> listed = List.of();
+    private List<KeySearch.Match> listed = List.of();
 
     /** @param saver saves a table under a name; empty while files cannot be saved */
     public KeysView(KeySearchViewModel search, Locale language, Supplier<Optional<BiConsumer<String, String>>> saver) {
@@ -128,7 +128,7 @@ public final class KeysView extends StackPane {
     private void show(Optional<KeySearchViewModel.State> state) {
         start.setText(texts.get(isRunning() ? "stop" : "search"));
         if (state.isEmpty()) {
-            page.say(texts.get("answer"), texts.get("detail", KeySearchViewModel.MOST));
+            page.say(texts.get("answer"), texts.get("detail", KeySearchViewModel.MAX));
             listed = List.of();
             tree.show(listed);
             page.note(List.of());

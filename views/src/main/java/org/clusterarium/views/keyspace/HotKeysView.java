@@ -10,7 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
-import org.clusterarium.model.investigate.HotKeys.Way;
+import org.clusterarium.model.investigate.HotKeys.Method;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Hint;
@@ -93,8 +93,8 @@ public final class HotKeysView extends StackPane {
                         });
     }
 
-    private Optional<Way> way() {
-        return viewModel.state().get().way().map(best -> clients.isSelected() ? Way.MONITOR : best);
+    private Optional<Method> way() {
+        return viewModel.state().get().way().map(best -> clients.isSelected() ? Method.MONITOR : best);
     }
 
     /** Called once per frame while the page is shown: the user can switch to operate mode meanwhile. */
@@ -149,6 +149,6 @@ public final class HotKeysView extends StackPane {
                 .get()
                 .report()
                 .filter(report ->
-                        !clients.isSelected() || table(report).columns().equals(Way.MONITOR.columns()));
+                        !clients.isSelected() || table(report).columns().equals(Method.MONITOR.columns()));
     }
 }

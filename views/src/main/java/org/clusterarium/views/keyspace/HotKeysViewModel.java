@@ -10,7 +10,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.investigate.HotKeySearch;
-import org.clusterarium.model.investigate.HotKeys.Way;
+import org.clusterarium.model.investigate.HotKeys.Method;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
@@ -35,7 +35,7 @@ public final class HotKeysViewModel {
      * @param way that costs the servers least; empty before they were asked
      * @param failure why the servers could not be asked the last time
      */
-    public record State(Optional<Way> way, Optional<Report> report, boolean isSearching, Optional<String> failure) {
+    public record State(Optional<Method> way, Optional<Report> report, boolean isSearching, Optional<String> failure) {
         static final State NOTHING = new State(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
@@ -81,7 +81,7 @@ public final class HotKeysViewModel {
     }
 
     /** Begins, because the user knows what it costs. */
-    public void search(Way way) {
+    public void search(Method way) {
         moment.operations().ifPresent(port -> {
             AtomicBoolean own = new AtomicBoolean();
             isStopped = own;

@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface LessonImages {
     /** The most bytes of one image, and of all images of a lesson together. */
-    int MOST_BYTES = 10 << 20;
+    int MAX_BYTES = 10 << 20;
 
     /** The images of a lesson that is no file: there are none. */
     LessonImages NONE = name -> {
@@ -14,7 +14,7 @@ public interface LessonImages {
     };
 
     /**
-     * The content of a file; of a longer one than {@link #MOST_BYTES}, one byte more than that.
+     * The content of a file; of a longer one than {@link #MAX_BYTES}, one byte more than that.
      *
      * @param name untrusted; relative to the folder of the lesson
      * @throws IOException with the reason, if it is not in that folder or cannot be read

@@ -260,7 +260,7 @@ public final class LessonReader {
     static final class ImageEmbedder {
         private static final List<String> FORMATS = List.of("png", "jpeg", "gif");
         /** A small file can unpack to gigabytes. */
-        private static final long MOST_PIXELS = 40_000_000;
+        private static final long MAX_PIXELS = 40_000_000;
 
         private final LessonImages folder;
         private long bytes;
@@ -278,7 +278,7 @@ public final class LessonReader {
                 }
                 byte[] content = folder.read(name);
                 bytes += content.length;
-                if (bytes > LessonImages.MOST_BYTES) {
+                if (bytes > LessonImages.MAX_BYTES) {
                     throw new IOException("the images of a lesson have at most 10 MB together");
                 }
                 return "data:image/" + format(content) + ";base64,"
@@ -307,7 +307,7 @@ public final class LessonReader {
                 } finally {
                     reader.dispose();
                 }
-                if (pixels > MOST_PIXELS) {
+                if (pixels > MAX_PIXELS) {
                     throw new IOException("the images of a lesson have at most 40 million pixels together");
                 }
                 return format;

@@ -7,7 +7,7 @@ import org.clusterarium.model.lesson.ExperimentRun;
 
 /** Commands as a terminal shows them, each with what it printed. */
 final class TypedView extends VBox {
-    private static final int MOST_LINES = 14;
+    private static final int MAX_LINES = 14;
 
     TypedView(List<ExperimentRun.Typed> typed) {
         getStyleClass().add("lesson-trial");
@@ -26,8 +26,8 @@ final class TypedView extends VBox {
     private static String shortened(String output) {
         List<String> lines = output.lines().toList();
         // the last line says how it ended
-        return lines.size() <= MOST_LINES
+        return lines.size() <= MAX_LINES
                 ? String.join("\n", lines)
-                : String.join("\n", lines.subList(0, MOST_LINES - 1)) + "\n…\n" + lines.getLast();
+                : String.join("\n", lines.subList(0, MAX_LINES - 1)) + "\n…\n" + lines.getLast();
     }
 }

@@ -29,7 +29,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The migration while it runs, and after it has stopped. */
 final class RunningPane extends VBox {
-    private static final int MOST_NOTES = 20;
+    private static final int MAX_NOTES = 20;
 
     private final RunningMigrationViewModel model;
     private final PageParts parts;
@@ -209,7 +209,7 @@ final class RunningPane extends VBox {
             list.getChildren()
                     .setAll(notes.reversed().stream()
                             .distinct()
-                            .limit(MOST_NOTES)
+                            .limit(MAX_NOTES)
                             .map(parts::notice)
                             .toList());
             Parts.show(panel, !notes.isEmpty());

@@ -29,7 +29,7 @@ public final class AnswerTimes {
     private static final long SECOND_MICROS = 1_000_000;
     private static final int TIMES_SLOWER = 8;
     /** Slow answers in so many seconds are no accident, if they are one in ten: questions that are asked together wait for the same thing. */
-    private static final int LEAST_SECONDS = 3;
+    private static final int MIN_SECONDS = 3;
 
     private static final int ONE_IN = 10;
     /** So many slow nodes are told in any case. */
@@ -140,7 +140,7 @@ public final class AnswerTimes {
                     .filter(answer -> isLate(answer.micros(), usual, ofSecond.getOrDefault(answer.second(), usual)))
                     .toList();
             long seconds = late.stream().map(Answer::second).distinct().count();
-            if (seconds >= LEAST_SECONDS && late.size() * ONE_IN >= own.size()) {
+            if (seconds >= MIN_SECONDS && late.size() * ONE_IN >= own.size()) {
                 outstanding.add(node);
             }
         });

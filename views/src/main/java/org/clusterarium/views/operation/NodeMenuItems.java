@@ -17,7 +17,7 @@ import org.clusterarium.views.words.NodeNames;
 /** What dragging does, for menus: moving the selected slots to a master, and letting a node follow one. What cannot be says why. */
 public final class NodeMenuItems {
     /** A menu with more targets is no help; dragging and the palette remain. */
-    private static final int MOST_TARGETS = 60;
+    private static final int MAX_TARGETS = 60;
 
     private final DragViewModel drag;
     private final MomentViewModel moment;
@@ -75,7 +75,7 @@ public final class NodeMenuItems {
                 .filter(master ->
                         !(dragged instanceof DragContent.Node node && node.id().equals(master.id())))
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
-                .limit(MOST_TARGETS)
+                .limit(MAX_TARGETS)
                 .forEach(master -> menu.getItems().add(item(name(master.id()), dragged, master.id())));
         menu.setMnemonicParsing(false);
         return menu;

@@ -26,7 +26,7 @@ import org.clusterarium.views.plan.PlanPreviewView;
 public final class OperationStrip extends VBox {
 
     /** A look at the cluster that takes no longer is not shown: the window would only flicker. */
-    private static final long PATIENCE_MICROS = 300_000;
+    private static final long TIMEOUT_MICROS = 300_000;
 
     private final StripContext context;
     private final OperationsViewModel model;
@@ -106,9 +106,9 @@ public final class OperationStrip extends VBox {
 
     /** Called once per frame. */
     public void pulse(long elapsedWallMicros) {
-        boolean wasShort = waitedMicros < PATIENCE_MICROS;
+        boolean wasShort = waitedMicros < TIMEOUT_MICROS;
         waitedMicros = model.staged().looking().get() ? waitedMicros + elapsedWallMicros : 0;
-        if (wasShort && waitedMicros >= PATIENCE_MICROS) {
+        if (wasShort && waitedMicros >= TIMEOUT_MICROS) {
             arrange();
         }
         model.running().pulse(elapsedWallMicros);
@@ -129,7 +129,7 @@ public final class OperationStrip extends VBox {
             parts.add(left);
         }
         boolean hasPlan = model.staged().staged().get().isPresent()
-                || model.staged().looking().get() && waitedMicros >= PATIENCE_MICROS;
+                || model.staged().looking().get() && waitedMicros >= TIMEOUT_MICROS;
         boolean isRunning = model.running().shown().get().isPresent();
         if (isRunning) {
             parts.add(running);

@@ -22,7 +22,7 @@ import org.clusterarium.views.words.Quantities;
 /** Steps, amounts and names of operations in the words of the window. */
 final class OperationWords {
     private static final Pattern NODE_ID = Pattern.compile("\\b[0-9a-f]{" + NodeId.LENGTH + "}\\b");
-    private static final int MOST_RANGES = 4;
+    private static final int MAX_RANGES = 4;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -64,7 +64,7 @@ final class OperationWords {
 
     /** The first few ranges, and how many more there are. */
     String slots(SlotSet slots) {
-        return slots(slots, MOST_RANGES);
+        return slots(slots, MAX_RANGES);
     }
 
     /** As many ranges, and how many more there are. */

@@ -31,9 +31,9 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The operation under way, or the one that ended: progress, what it waits for or why it failed, its lines, and its buttons. */
 final class RunningView extends VBox {
-    private static final int MOST_LINES = 120;
+    private static final int MAX_LINES = 120;
     /** Ranges that are listed of slots whose keys were left. */
-    private static final int MOST_SLOTS = 3;
+    private static final int MAX_SLOTS = 3;
 
     private final StripContext context;
     private final RunningOperationViewModel model;
@@ -232,7 +232,7 @@ final class RunningView extends VBox {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }
         if (!keysLeft.isEmpty()) {
-            FindingWords findings = new FindingWords(context.messages().locale(), words::name, MOST_SLOTS);
+            FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
             String left = String.join("\n", findings.together(keysLeft).values());
             shown.add(note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help")));
         }
@@ -316,7 +316,7 @@ final class RunningView extends VBox {
                 + operation.lines().size();
         List<OperationSummary.Line> all = operation
                 .lines()
-                .subList(0, Math.min(MOST_LINES, operation.lines().size()));
+                .subList(0, Math.min(MAX_LINES, operation.lines().size()));
         if (!wanted.equals(shownLines)) {
             shownLines = wanted;
             Plan plan = operation.progress().state().operation().plan();

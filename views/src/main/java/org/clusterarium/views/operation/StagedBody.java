@@ -28,7 +28,7 @@ import org.clusterarium.views.plan.PlanStory;
 /** The details of a staged plan: what will be done, the nodes before and after, and what to know. */
 final class StagedBody {
     /** More lines than this are only counted. */
-    private static final int MOST_LINES = 120;
+    private static final int MAX_LINES = 120;
 
     private final StripContext context;
     private final Map<List<NodeId>, SlotCountField> counts;
@@ -73,7 +73,7 @@ final class StagedBody {
         List<Node> lines = box.getChildren();
         List<PlanStep> steps = plan.plan().steps();
         int move = 0;
-        for (PlanStep step : steps.subList(0, Math.min(MOST_LINES, steps.size()))) {
+        for (PlanStep step : steps.subList(0, Math.min(MAX_LINES, steps.size()))) {
             if (step instanceof PlanStep.MoveSlots) {
                 MovePreview moved = plan.preview().moves().get(move++);
                 lines.addAll(List.of(move(plan, moved.move()), amounts(plan, moved), slots(moved.move())));
@@ -84,8 +84,8 @@ final class StagedBody {
                 lines.add(step(plan, step));
             }
         }
-        if (steps.size() > MOST_LINES) {
-            lines.add(Parts.paragraph(words.get("staged.more", words.count(steps.size() - MOST_LINES)), "muted"));
+        if (steps.size() > MAX_LINES) {
+            lines.add(Parts.paragraph(words.get("staged.more", words.count(steps.size() - MAX_LINES)), "muted"));
         }
         return box;
     }
@@ -133,7 +133,7 @@ final class StagedBody {
     /** Below the nodes, whose names may leave no room beside them. */
     private Label slots(SlotMove move) {
         String listed = words.slots(move.slots());
-        String all = words.slots(move.slots(), MOST_LINES);
+        String all = words.slots(move.slots(), MAX_LINES);
         Label slots = Parts.paragraph(listed, "operation-slots");
         if (!all.equals(listed)) {
             Tooltip tooltip = new Tooltip(all);

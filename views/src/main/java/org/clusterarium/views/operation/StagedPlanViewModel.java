@@ -51,9 +51,9 @@ public final class StagedPlanViewModel {
     static final long FRESH_MICROS = 60_000_000;
 
     /** The share of its keys by which a node may differ from a survey that still counts. */
-    private static final double USUAL_GROWTH = 0.1;
+    private static final double TYPICAL_GROWTH = 0.1;
 
-    private static final int MOST_UNDONE = 100;
+    private static final int MAX_UNDONE = 100;
 
     private final MomentViewModel moment;
     private final Executor windowThread;
@@ -411,7 +411,7 @@ public final class StagedPlanViewModel {
 
     private void remember() {
         history.push(staged.get().map(StagedPlan::plan));
-        while (history.size() > MOST_UNDONE) {
+        while (history.size() > MAX_UNDONE) {
             history.removeLast();
         }
         undoable.set(true);
@@ -434,7 +434,7 @@ public final class StagedPlanViewModel {
     /** Whether a node has not got or lost so many keys that the figures of a preview would be wrong. */
     private boolean holdsAsMuch(NodeId node, long keysThen) {
         NodeStatus now = moment.snapshot().get().nodes().get(node);
-        return now == null || !now.reachable() || Math.abs(now.keys() - keysThen) <= keysThen * USUAL_GROWTH;
+        return now == null || !now.reachable() || Math.abs(now.keys() - keysThen) <= keysThen * TYPICAL_GROWTH;
     }
 
     private static boolean hasChanged(ClusterTopology then, ClusterTopology now) {

@@ -53,11 +53,11 @@ public final class UnfinishedOperationsViewModel {
     }
 
     public void resume(UnfinishedOperation operation, OperationPace pace) {
-        decide(port -> port.resumeLeft(operation.id(), pace));
+        decide(port -> port.resumeUnfinished(operation.id(), pace));
     }
 
     public void rollBack(UnfinishedOperation operation, OperationPace pace) {
-        decide(port -> port.rollBackLeft(operation.id(), pace));
+        decide(port -> port.rollBackUnfinished(operation.id(), pace));
     }
 
     /** Leaves the cluster as it is. */
@@ -69,7 +69,7 @@ public final class UnfinishedOperationsViewModel {
     void ask() {
         question.cancel();
         busy.set(false);
-        moment.operations().ifPresent(port -> question.await(port.left(), left::set));
+        moment.operations().ifPresent(port -> question.await(port.unfinished(), left::set));
     }
 
     private void decide(Function<Operations, CompletionStage<?>> decision) {

@@ -27,8 +27,8 @@ import org.clusterarium.views.words.Quantities;
 
 /** What a plan would do: figures, risks, every node before and after, the steps. As high as its content; put it into a scroll pane. */
 public final class PlanPreviewView extends VBox {
-    private static final int MOST_NODES = 40;
-    private static final int MOST_STEPS = 60;
+    private static final int MAX_NODES = 40;
+    private static final int MAX_STEPS = 60;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -112,7 +112,7 @@ public final class PlanPreviewView extends VBox {
                 .orElse(0);
         int row = 0;
         String host = "";
-        for (NodeLine node : story.nodes().stream().limit(MOST_NODES).toList()) {
+        for (NodeLine node : story.nodes().stream().limit(MAX_NODES).toList()) {
             String place = story.hosts().getOrDefault(node.id(), "");
             if (!place.equals(host)) {
                 host = place;
@@ -147,7 +147,7 @@ public final class PlanPreviewView extends VBox {
             }
             row++;
         }
-        int hidden = story.unchanged() + Math.max(0, story.nodes().size() - MOST_NODES);
+        int hidden = story.unchanged() + Math.max(0, story.nodes().size() - MAX_NODES);
         VBox box = Parts.column("plan-list", grid);
         if (hidden > 0) {
             box.getChildren().add(Parts.label(texts.get("more", quantities.count(hidden), row), "muted"));
@@ -158,15 +158,15 @@ public final class PlanPreviewView extends VBox {
     private Node steps(List<PlanStory.Step> steps) {
         VBox list = Parts.column("plan-list");
         int number = 1;
-        for (PlanStory.Step step : steps.stream().limit(MOST_STEPS).toList()) {
+        for (PlanStory.Step step : steps.stream().limit(MAX_STEPS).toList()) {
             Label count = Parts.label(number++ + ".", "plan-number");
             VBox told = new VBox(Parts.paragraph(step.text()));
             step.why().ifPresent(why -> told.getChildren().add(reason(why)));
             list.getChildren().add(line(count, told));
         }
-        if (steps.size() > MOST_STEPS) {
+        if (steps.size() > MAX_STEPS) {
             list.getChildren()
-                    .add(Parts.label(texts.get("moreSteps", quantities.count(steps.size() - MOST_STEPS)), "muted"));
+                    .add(Parts.label(texts.get("moreSteps", quantities.count(steps.size() - MAX_STEPS)), "muted"));
         }
         return list;
     }

@@ -132,7 +132,7 @@ final class KeyFigures {
             case TO_NODE -> start().towards(node, leg.leavesMicros(), nowMicros);
             case TO_CLIENT -> node.towards(start(), leg.leavesMicros(), nowMicros);
         };
-        if (leg.way() == KeyJourney.Way.TO_CLIENT) {
+        if (leg.way() == KeyJourney.Direction.TO_CLIENT) {
             add("leg", answer(leg.hop()), place, outlined(colour(leg.hop().reply())));
         } else {
             add("leg", command(leg.hop()), place, solid());

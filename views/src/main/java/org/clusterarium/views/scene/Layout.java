@@ -24,7 +24,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
     /** More nodes are cells. */
     public static final int MAX_IN_FULL = 60;
 
-    private static final double USUAL_WORDS = 84;
+    private static final double TYPICAL_WORDS = 84;
 
     /** What the boxes are. */
     public enum Grouping {
@@ -42,7 +42,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
      */
     public record Group(Optional<HostStatus> host, List<NodeId> members, Box box, Box footer) {
         private Box usualName() {
-            return new Box(footer.left(), footer.top(), Math.min(USUAL_WORDS, footer.width()), footer.height());
+            return new Box(footer.left(), footer.top(), Math.min(TYPICAL_WORDS, footer.width()), footer.height());
         }
     }
 
@@ -62,7 +62,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         }
 
         private Box usualCaption() {
-            double width = Math.min(USUAL_WORDS, caption.width());
+            double width = Math.min(TYPICAL_WORDS, caption.width());
             return new Box(caption.left() + (caption.width() - width) * align, caption.top(), width, caption.height());
         }
     }

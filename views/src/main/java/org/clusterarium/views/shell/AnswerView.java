@@ -19,7 +19,7 @@ import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -96,7 +96,7 @@ final class AnswerView extends HBox {
         updates.unsubscribe();
     }
 
-    private void show(Optional<Standing> standing) {
+    private void show(Optional<HealthVerdict> standing) {
         setVisible(standing.isPresent());
         // without any answer, the program cannot tell what happens now
         next.setVisible(!lead.getValue().isEmpty()
@@ -128,7 +128,7 @@ final class AnswerView extends HBox {
     }
 
     /** Masters that answer refuse commands. The sentence about the nodes would say that all slots are served. */
-    private static boolean isRefusing(Standing standing) {
+    private static boolean isRefusing(HealthVerdict standing) {
         return standing.health().state() == HealthState.OUTAGE
                 && standing.health().findings().stream()
                         .filter(finding -> finding.state() == HealthState.OUTAGE)

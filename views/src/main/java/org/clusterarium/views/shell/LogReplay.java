@@ -25,9 +25,9 @@ import org.clusterarium.views.words.Messages;
 /** Replays the last failover that server logs tell, says what they do not tell, and offers to simulate it with other settings. */
 public final class LogReplay {
     private static final long LEAD_MICROS = 2_000_000;
-    private static final long LEAST_SHOWN_MICROS = 30_000_000;
-    private static final int MOST_COMPLAINTS = 2;
-    private static final int USUAL_DOWN_AFTER_MILLIS = 30_000;
+    private static final long MIN_SHOWN_MICROS = 30_000_000;
+    private static final int MAX_COMPLAINTS = 2;
+    private static final int DEFAULT_DOWN_AFTER_MILLIS = 30_000;
 
     private final WindowViewModel window;
     private final LogReport report;
@@ -52,7 +52,7 @@ public final class LogReplay {
         window.watch(recording);
         window.navigation().show("state");
         start.ifPresent(micros -> {
-            window.timeline().showAround(micros - LEAD_MICROS, LEAST_SHOWN_MICROS);
+            window.timeline().showAround(micros - LEAD_MICROS, MIN_SHOWN_MICROS);
             window.moment().play(1);
         });
         List<String> sentences = new ArrayList<>(List.of(texts.get(
@@ -61,7 +61,7 @@ public final class LogReplay {
         report.gaps().stream()
                 .map(new LogGapWords(language, ZoneId.systemDefault())::of)
                 .forEach(sentences::add);
-        complaints.stream().limit(MOST_COMPLAINTS).forEach(sentences::add);
+        complaints.stream().limit(MAX_COMPLAINTS).forEach(sentences::add);
         window.tell(new Notice(
                 complaints.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
                 String.join("\n", sentences),
@@ -82,7 +82,7 @@ public final class LogReplay {
         String name =
                 Messages.of(WindowView.class, "Shell", window.language().get()).get("logs.before", recording.name());
         return LoggedSentinels.before(
-                        timeline, startMicros, timeoutMillis(startMicros).orElse(USUAL_DOWN_AFTER_MILLIS))
+                        timeline, startMicros, timeoutMillis(startMicros).orElse(DEFAULT_DOWN_AFTER_MILLIS))
                 .map(before -> new RecordedDeployment(
                         new Recording(name, before.timeMicros(), startMicros, List.of(before), List.of(), List.of())));
     }

@@ -17,7 +17,7 @@ import org.clusterarium.views.words.NodeNames;
 /** What can be done about plans and operations, for keys and the palette. */
 final class OperationActions {
     /** The palette is searched by name, so that more than a menu could show are of use. */
-    private static final int MOST_TARGETS = 400;
+    private static final int MAX_TARGETS = 400;
 
     private final WindowViewModel window;
     private final OperationsViewModel model;
@@ -133,7 +133,7 @@ final class OperationActions {
                 .filter(master ->
                         !(dragged instanceof DragContent.Node node && node.id().equals(master.id())))
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
-                .limit(MOST_TARGETS)
+                .limit(MAX_TARGETS)
                 .map(master -> new WindowAction(
                         id + master.id(),
                         messages.get("action." + id, what, names.of(master.id())),

@@ -16,7 +16,7 @@ import org.clusterarium.views.words.Messages;
 /** What a window without a deployment offers, beside a live picture: start a lab, connect to servers, open a lesson. */
 final class StartView extends HBox {
     /** All of them are in the menu at the top left. */
-    private static final int MOST_SAVED = 3;
+    private static final int MAX_SAVED = 3;
 
     private final WindowViewModel window;
     private final Messages messages;
@@ -60,7 +60,7 @@ final class StartView extends HBox {
         });
         window.connections().get().ifPresent(known -> {
             known.saved().stream()
-                    .limit(MOST_SAVED)
+                    .limit(MAX_SAVED)
                     .forEach(saved -> card.getChildren()
                             .add(wide(
                                     new Button(messages.get("picker.connect", saved.name(), "")),

@@ -20,7 +20,7 @@ import org.clusterarium.views.words.Messages;
 
 /** What is wrong, what would happen if another host failed, and what happened. */
 final class StateColumn extends VBox {
-    private static final int MOST_HOSTS = 100;
+    private static final int MAX_HOSTS = 100;
     private static final PseudoClass RECORDED = PseudoClass.getPseudoClass("recorded");
 
     private final WindowViewModel window;
@@ -60,7 +60,7 @@ final class StateColumn extends VBox {
         // a class shall guess first, and the loss of each of many hosts takes long to compute
         boolean isTold =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
-                        && window.moment().snapshot().get().hosts().size() <= MOST_HOSTS
+                        && window.moment().snapshot().get().hosts().size() <= MAX_HOSTS
                         && !window.health().isSilent();
         Parts.show(next, isTold);
         if (isTold) {

@@ -23,7 +23,7 @@ import org.clusterarium.views.moment.MomentViewModel;
  * Shows any moment of the history in the timeline. What the session still has in memory is shown from there, with all details. Anything older is read from the
  * history and replayed like a recording.
  */
-final class TimeTravel implements HistoryView.Ways {
+final class TimeTravel implements HistoryView.Navigation {
     private static final long AROUND_MICROS = 5 * Period.MINUTE;
     /** So much the timeline shows at first. */
     private static final long SHOWN_MICROS = Period.MINUTE;

@@ -27,7 +27,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentKind;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -142,7 +142,7 @@ final class TopBarView extends HBox {
     }
 
     /** The state is put into words on the page of the state. */
-    private void showState(Optional<Standing> standing) {
+    private void showState(Optional<HealthVerdict> standing) {
         picker.setAccessibleHelp(
                 standing.map(known -> words.name(known.health().state()) + ". ").orElse("")
                         + messages.get("picker.help"));

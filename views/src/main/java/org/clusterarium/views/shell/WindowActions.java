@@ -48,7 +48,7 @@ final class WindowActions {
     }
 
     /** With more hosts than this, a list of all faults would be a wall. */
-    private static final int MOST_LISTED = 10;
+    private static final int MAX_LISTED = 10;
 
     private static final long MINUTE = 60_000_000;
 
@@ -326,7 +326,7 @@ final class WindowActions {
             } else if (host.state() != ProcessState.UNKNOWN) {
                 actions.add(fault("killHost", name, same, new Fault.KillHost(name)));
             }
-            if (hosts.size() <= MOST_LISTED && obstacle.isEmpty()) {
+            if (hosts.size() <= MAX_LISTED && obstacle.isEmpty()) {
                 furtherFaults(host).forEach(actions::add);
             }
         }

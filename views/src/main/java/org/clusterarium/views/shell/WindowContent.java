@@ -296,7 +296,7 @@ final class WindowContent extends StackPane {
                             case Page.Empty empty when isBetweenLessons() -> new Region();
                             case Page.All all -> {
                                 FleetView made = new FleetView(
-                                        window.fleet(), new FleetWays(window, dialogs), messages.locale());
+                                        window.fleet(), new FleetNavigation(window, dialogs), messages.locale());
                                 fleet = Optional.of(made);
                                 yield made;
                             }

@@ -12,7 +12,7 @@ import org.clusterarium.views.words.NodeNames;
 
 /** The slots that hold most by the measure of the map, which would be single dots among thousands. Choosing one selects it. */
 final class LargestSlots extends MenuButton {
-    private static final int MOST = 12;
+    private static final int MAX = 12;
 
     private final SlotMapViewModel viewModel;
     private final Messages messages;
@@ -34,7 +34,7 @@ final class LargestSlots extends MenuButton {
                         .heat()
                         .heat()
                         .get()
-                        .map(heat -> heat.largest(MOST).stream()
+                        .map(heat -> heat.largest(MAX).stream()
                                 .map(slot -> item(heat, slot))
                                 .toList())
                         .orElse(List.of())));

@@ -15,10 +15,10 @@ import org.clusterarium.views.words.Quantities;
 /** Outlines slots: solid what is selected, dashed what is staged, solid in the accent colour what is on its way; each with a word. */
 final class SlotMarkPainter {
     /** Outlines of more ranges than this say nothing any more; they are only shaded. */
-    private static final int MOST_OUTLINES = 300;
+    private static final int MAX_OUTLINES = 300;
 
     /** Ranges beside which a word may stand. */
-    private static final int MOST_LABELLED = 20;
+    private static final int MAX_LABELLED = 20;
 
     private final Brush brush;
     private final Messages messages;
@@ -47,7 +47,7 @@ final class SlotMarkPainter {
         mark(graphics, grid, selected, new Style(Token.SCRUBBER, 0.28, false));
         for (SlotSet slots : List.of(marks.staged(), marks.moving(), selected)) {
             slots.ranges().stream()
-                    .limit(MOST_OUTLINES)
+                    .limit(MAX_OUTLINES)
                     .forEach(range -> parts(grid, range).forEach(places::take));
         }
         label(graphics, grid, selected, "", places);
@@ -67,7 +67,7 @@ final class SlotMarkPainter {
             outline(graphics, grid, range);
             graphics.fill();
         }
-        if (ranges.size() > MOST_OUTLINES) {
+        if (ranges.size() > MAX_OUTLINES) {
             return;
         }
         for (boolean backing : new boolean[] {true, false}) {
@@ -150,7 +150,7 @@ final class SlotMarkPainter {
         double width = brush.width(text, Lettering.BADGE) + 14 * zoom;
         double height = OwnerLabels.HEIGHT * zoom;
         Box box = places.best(slots.ranges().stream()
-                .limit(MOST_LABELLED)
+                .limit(MAX_LABELLED)
                 .flatMap(range -> beside(grid, range, width, height).stream())
                 .toList());
         Token ink = key.equals("mark.moving") ? Token.ACCENT : Token.SCRUBBER;

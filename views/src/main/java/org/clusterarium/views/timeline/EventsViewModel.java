@@ -15,7 +15,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** What happened to the nodes of the deployment shown, newest first, each with its moment. Needs no toolkit. */
 public final class EventsViewModel {
-    private static final int MOST = 5_000;
+    private static final int MAX = 5_000;
     private static final long PAUSE_MICROS = 500_000;
     /** What servers tell can come that much later. */
     private static final long LATE_MICROS = 3_000_000;
@@ -87,8 +87,8 @@ public final class EventsViewModel {
         marks.removeIf(mark -> mark.timeMicros() >= from);
         seenMicros = own.nowMicros();
         marks.addAll(Mark.of(own.timeline().events(Math.max(0, from), seenMicros + 1)));
-        if (marks.size() > MOST) {
-            marks.subList(0, marks.size() - MOST).clear();
+        if (marks.size() > MAX) {
+            marks.subList(0, marks.size() - MAX).clear();
         }
         words.nameNodesAsIn(own.timeline().snapshotAt(seenMicros), own.past().addresses());
         tell();

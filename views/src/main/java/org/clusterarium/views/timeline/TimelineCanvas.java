@@ -20,8 +20,8 @@ import org.clusterarium.views.words.Messages;
 
 /** Draws the lanes (only when they changed), the ticks of the axis, which move below them, and the scrubber above. */
 final class TimelineCanvas {
-    private static final double LEAST_NAMES_WIDTH = 76;
-    private static final double MOST_NAMES_WIDTH = 150;
+    private static final double MIN_NAMES_WIDTH = 76;
+    private static final double MAX_NAMES_WIDTH = 150;
     private static final double NAME_MARGINS = 18;
     private static final double RIGHT_MARGIN = 12;
     private static final double TOP = 10;
@@ -32,7 +32,7 @@ final class TimelineCanvas {
     private static final double MAX_PITCH = 26;
     private static final double TICK_ROOM = 74;
     /** Lanes closer to each other have no names. */
-    private static final double LEAST_NAMED = 9.5;
+    private static final double MIN_NAMED = 9.5;
     /** From here on names have their usual size. */
     private static final double ROOMY = 13;
 
@@ -50,7 +50,7 @@ final class TimelineCanvas {
     private List<String> names = List.of();
     private DeploymentSnapshot namedIn = DeploymentSnapshot.EMPTY;
     private TimeWindow window = new TimeWindow(0, 1);
-    private double namesWidth = LEAST_NAMES_WIDTH;
+    private double namesWidth = MIN_NAMES_WIDTH;
 
     /**
      * What the canvas shows; equal means that nothing needs to be drawn again.
@@ -130,8 +130,8 @@ final class TimelineCanvas {
                                     .max()
                                     .orElse(0)
                             + NAME_MARGINS,
-                    LEAST_NAMES_WIDTH,
-                    MOST_NAMES_WIDTH);
+                    MIN_NAMES_WIDTH,
+                    MAX_NAMES_WIDTH);
             drawLanes(canvas.wiped(0), next);
         }
         drawn = Optional.of(next);
@@ -219,7 +219,7 @@ final class TimelineCanvas {
             graphics.setFill(brush.palette().color(Token.SELECTED));
             graphics.fillRoundRect(0, middle - pitch / 2 + 1, axisLeft() - 8 * zoom, pitch - 2, 6, 6);
         }
-        if (pitch >= LEAST_NAMED * zoom) {
+        if (pitch >= MIN_NAMED * zoom) {
             Lettering size = pitch < ROOMY * zoom ? Lettering.TINY : Lettering.SMALL;
             graphics.setFill(brush.palette().color(selected ? Token.TEXT : Token.MUTED));
             brush.text(graphics, name, 6 * zoom, middle, size, TextAlignment.LEFT);

@@ -15,7 +15,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** What the timeline knows of a message that the user clicks. Needs no toolkit. */
 final class MessageWords {
-    private static final int MOST_LISTED = 5;
+    private static final int MAX_LISTED = 5;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -61,7 +61,7 @@ final class MessageWords {
     }
 
     private List<String> fields(BusContent content, BusTraffic sent, NodeNames names) {
-        FindingWords lists = new FindingWords(texts.locale(), names::of, MOST_LISTED);
+        FindingWords lists = new FindingWords(texts.locale(), names::of, MAX_LISTED);
         String claim = sent.type() == BusMessageType.UPDATE
                 ? "owner"
                 : content.master().isPresent() ? "replica" : "master";

@@ -28,8 +28,8 @@ import org.clusterarium.views.words.Messages;
 
 /** How long it would last: the question, how far the simulation is, the answer in a sentence and a picture, and other answers to compare it with. */
 final class ForecastView extends VBox {
-    private static final int LEAST_TIMEOUT = 50;
-    private static final int MOST_TIMEOUT = 600_000;
+    private static final int MIN_TIMEOUT = 50;
+    private static final int MAX_TIMEOUT = 600_000;
     private static final int TIMEOUT_STEP = 500;
 
     private final ForecastViewModel viewModel;
@@ -90,7 +90,7 @@ final class ForecastView extends VBox {
 
     private HBox timeoutRow() {
         NumberSpinner timeout = new NumberSpinner(
-                LEAST_TIMEOUT, MOST_TIMEOUT, viewModel.timeoutMillis().get(), TIMEOUT_STEP);
+                MIN_TIMEOUT, MAX_TIMEOUT, viewModel.timeoutMillis().get(), TIMEOUT_STEP);
         timeout.setId("forecast-timeout");
         timeout.getStyleClass().add("forecast-timeout");
         subscriptions.add(timeout.bindTo(viewModel.timeoutMillis()));

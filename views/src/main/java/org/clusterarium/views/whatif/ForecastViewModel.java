@@ -44,9 +44,9 @@ public final class ForecastViewModel {
     /** Each takes as long as a whole maintenance plan, and they hardly differ. */
     static final int RUNS_OF_RESTARTS = 12;
 
-    private static final int MOST_ANSWERS = 20;
-    private static final long LEAST_TIMEOUT_MILLIS = 500;
-    private static final int MOST_BARS = 24;
+    private static final int MAX_ANSWERS = 20;
+    private static final long MIN_TIMEOUT_MILLIS = 500;
+    private static final int MAX_BARS = 24;
 
     private final MomentViewModel moment;
     private final ObservableValue<Optional<Simulations>> port;
@@ -96,7 +96,7 @@ public final class ForecastViewModel {
     public record Answer(WhatIfQuestion question, Forecast forecast, String title, String brief) {
         /** Runs by the length of their outage. */
         Histogram histogram() {
-            return forecast.histogram(MOST_BARS);
+            return forecast.histogram(MAX_BARS);
         }
     }
 
@@ -280,7 +280,7 @@ public final class ForecastViewModel {
     private long halfTimeout(WhatIfQuestion question) {
         long now =
                 question.variant().timeoutMillis().orElse(ownTimeout.getValue().longValue());
-        return Math.max(LEAST_TIMEOUT_MILLIS, now / 2);
+        return Math.max(MIN_TIMEOUT_MILLIS, now / 2);
     }
 
     private void next() {
@@ -325,7 +325,7 @@ public final class ForecastViewModel {
         List<Answer> all = new ArrayList<>(answers.get());
         all.removeIf(before -> before.title().equals(answer.title()));
         all.add(answer);
-        answers.set(List.copyOf(all.subList(Math.max(0, all.size() - MOST_ANSWERS), all.size())));
+        answers.set(List.copyOf(all.subList(Math.max(0, all.size() - MAX_ANSWERS), all.size())));
     }
 
     private Answer answer(WhatIfQuestion question, Forecast forecast) {

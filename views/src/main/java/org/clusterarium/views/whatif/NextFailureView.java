@@ -10,7 +10,7 @@ import org.clusterarium.views.words.Messages;
 
 /** What would happen if another host failed now: a line for each host, the worst first. */
 public final class NextFailureView extends GridPane {
-    private static final int MOST_HOSTS = 6;
+    private static final int MAX_HOSTS = 6;
 
     private final WhatIfViewModel viewModel;
     private final Messages texts;
@@ -38,7 +38,7 @@ public final class NextFailureView extends GridPane {
     private void show(List<HostChoice> choices) {
         List<HostChoice> worst = choices.stream()
                 .sorted((one, other) -> other.alone().compareTo(one.alone()))
-                .limit(MOST_HOSTS)
+                .limit(MAX_HOSTS)
                 .toList();
         if (worst.equals(shown)) {
             return;

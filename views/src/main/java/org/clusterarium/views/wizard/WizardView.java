@@ -35,7 +35,7 @@ import org.clusterarium.views.words.Messages;
  * is narrow), and the buttons in the order of the platform. Esc cancels, Enter is the next or last step; the focus stays inside while it is open.
  */
 public final class WizardView extends StackPane {
-    private static final Duration PATIENCE = Duration.millis(300);
+    private static final Duration TIMEOUT = Duration.millis(300);
     private static final double NARROW_EM = 66;
     /** Size of the title, as the style sheet has it. */
     private static final double TITLE_EM = 1.3;
@@ -57,7 +57,7 @@ public final class WizardView extends StackPane {
     private final Label failure = new Label();
     private final Button back;
     private final Button next;
-    private final PauseTransition patience = new PauseTransition(PATIENCE);
+    private final PauseTransition timeout = new PauseTransition(TIMEOUT);
     private final List<Subscription> subscriptions = new ArrayList<>();
     private Optional<FormPane> form = Optional.empty();
     private Optional<Node> interrupted = Optional.empty();
@@ -83,7 +83,7 @@ public final class WizardView extends StackPane {
         fill();
         Dialogs.onEscape(this, viewModel::cancel);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onEnter);
-        patience.setOnFinished(event -> Parts.show(loading, true));
+        timeout.setOnFinished(event -> Parts.show(loading, true));
         subscribe();
     }
 
@@ -116,7 +116,7 @@ public final class WizardView extends StackPane {
     }
 
     public void dispose() {
-        patience.stop();
+        timeout.stop();
         subscriptions.forEach(Subscription::unsubscribe);
     }
 
@@ -164,7 +164,7 @@ public final class WizardView extends StackPane {
 
     private void showLook() {
         WizardViewModel.SurveyState look = viewModel.looking().get();
-        patience.stop();
+        timeout.stop();
         Parts.show(loading, false);
         Parts.show(failed, look == WizardViewModel.SurveyState.FAILED);
         boolean first = form.isEmpty();
@@ -172,7 +172,7 @@ public final class WizardView extends StackPane {
                 look != WizardViewModel.SurveyState.FAILED && !(first && look == WizardViewModel.SurveyState.LOADING));
         disableContent(look == WizardViewModel.SurveyState.LOADING);
         if (look == WizardViewModel.SurveyState.LOADING) {
-            patience.playFromStart();
+            timeout.playFromStart();
         } else if (look == WizardViewModel.SurveyState.READY && first) {
             showPage();
         }

@@ -25,7 +25,7 @@ public final class HotKeyWords {
      *
      * @param seconds that they do it at most
      */
-    public String cost(HotKeys.Way way, int seconds) {
+    public String cost(HotKeys.Method way, int seconds) {
         return texts.get("hot.cost." + way, seconds + " s", quantities.count(HotKeySearch.ENOUGH));
     }
 
@@ -36,8 +36,8 @@ public final class HotKeyWords {
                 .orElseGet(() -> new Summary(texts.get("hot.none"), ""));
     }
 
-    private String answer(HotKeys.Way way, HotKey key) {
-        boolean isCalm = way != HotKeys.Way.FREQUENCY && key.percent() < NOTEWORTHY_PERCENT;
+    private String answer(HotKeys.Method way, HotKey key) {
+        boolean isCalm = way != HotKeys.Method.FREQUENCY && key.percent() < NOTEWORTHY_PERCENT;
         String answer = texts.get(
                 "hot." + way,
                 key.name(),

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeId;
 /** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
 public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
-    private static final int MOST_LISTED = 3;
+    private static final int MAX_LISTED = 3;
     /** Sentences of a summary. */
     private static final int BRIEF = 3;
 
@@ -85,7 +85,7 @@ public final class IncidentWords {
 
     /** Such as "Outage". */
     public String state(HealthState state) {
-        return new FindingWords(texts.locale(), NodeId::shortForm, MOST_LISTED).name(state);
+        return new FindingWords(texts.locale(), NodeId::shortForm, MAX_LISTED).name(state);
     }
 
     /** Such as "01:54:16". */
@@ -123,8 +123,8 @@ public final class IncidentWords {
             case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
             case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");
             case IncidentFact.NoAnswer f -> span("noAnswer", incident, f, "");
-            case IncidentFact.Found f ->
-                span("found", incident, f, new FindingWords(texts.locale(), name, MOST_LISTED).what(f.finding()));
+            case IncidentFact.NewFinding f ->
+                span("found", incident, f, new FindingWords(texts.locale(), name, MAX_LISTED).what(f.finding()));
         };
     }
 

@@ -32,7 +32,7 @@ public final class InvestigationWords {
     /** Servers need up to 5 µs to describe a client. */
     private static final int CLIENTS_PER_MILLI = 200;
     /** More addresses say less than their number. */
-    private static final int MOST_NODES = 2;
+    private static final int MAX_NODES = 2;
 
     private static final Pattern SIZE_OPTION = Pattern.compile(
             "maxmemory(-clients)?|repl-backlog-size|proto-max-bulk-len|auto-aof-rewrite-min-size|.*-bytes|.*buf(fer)?-limit");
@@ -99,7 +99,7 @@ public final class InvestigationWords {
     }
 
     private String nodes(List<String> nodes) {
-        return nodes.size() > MOST_NODES
+        return nodes.size() > MAX_NODES
                 ? texts.get("nodes", quantities.count(nodes.size()))
                 : String.join(", ", nodes);
     }

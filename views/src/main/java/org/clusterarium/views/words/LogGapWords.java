@@ -7,7 +7,7 @@ import org.clusterarium.model.serverlog.LogGap;
 
 /** What server logs do not tell, in words. */
 public final class LogGapWords {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -36,7 +36,7 @@ public final class LogGapWords {
     }
 
     private static String names(List<String> servers) {
-        String named = String.join(", ", servers.subList(0, Math.min(MOST_NAMED, servers.size())));
-        return servers.size() > MOST_NAMED ? named + ", …" : named;
+        String named = String.join(", ", servers.subList(0, Math.min(MAX_NAMED, servers.size())));
+        return servers.size() > MAX_NAMED ? named + ", …" : named;
     }
 }

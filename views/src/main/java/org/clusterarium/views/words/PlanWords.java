@@ -40,7 +40,7 @@ public final class PlanWords {
         this.quantities = new Quantities(language);
         this.names = names;
         this.reasons = new ReasonWords(language, names);
-        this.findings = new FindingWords(language, names, ReasonWords.MOST_RANGES);
+        this.findings = new FindingWords(language, names, ReasonWords.MAX_RANGES);
     }
 
     /** Words for a terminal: nodes by their addresses. */

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** Reasons of the model, and the facts in them, in the words of a language. Needs no toolkit. */
 public final class ReasonWords {
     /** More ranges of slots are not listed. */
-    public static final int MOST_RANGES = 3;
+    public static final int MAX_RANGES = 3;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -28,7 +28,9 @@ public final class ReasonWords {
 
     /** The reason in a sentence without a full stop. */
     public String of(Reason reason) {
-        return texts.get(reason.what().name(), facts(reason.facts().toArray()));
+        Object[] facts = facts(reason.facts().toArray());
+        String key = reason.what().name();
+        return texts.has(key) ? texts.get(key, facts) : reason.what().with(facts);
     }
 
     /** Why something failed: in this language if it was refused for a reason, otherwise in the words of the failure. */
@@ -43,13 +45,13 @@ public final class ReasonWords {
         }
         List<SlotRange> ranges = slots.ranges();
         String listed = ranges.stream()
-                .limit(MOST_RANGES)
+                .limit(MAX_RANGES)
                 .map(range -> range.first() == range.last()
                         ? Integer.toString(range.first())
                         : range.first() + "–" + range.last())
                 .collect(Collectors.joining(", "));
         return texts.get(
-                "slots.many", quantities.count(slots.size()), listed + (ranges.size() > MOST_RANGES ? ", …" : ""));
+                "slots.many", quantities.count(slots.size()), listed + (ranges.size() > MAX_RANGES ? ", …" : ""));
     }
 
     /** Facts as sentences name them: nodes by name, slots and numbers counted. */

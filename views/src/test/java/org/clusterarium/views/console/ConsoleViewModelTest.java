@@ -45,7 +45,7 @@ class ConsoleViewModelTest {
     /** Servers that answer at once, unless they hang. */
     private static final class Servers implements ServerConsole {
         private final List<String> got = new ArrayList<>();
-        private Function<NodeAddress, NodeReply> reply = node -> new NodeReply.Nothing();
+        private Function<NodeAddress, NodeReply> reply = node -> new NodeReply.Nil();
         private boolean hangs;
         private boolean isCancelled;
 
@@ -58,14 +58,14 @@ class ConsoleViewModelTest {
                             list("get", 2, list("readonly", "fast"), 1, 1, 1, list(), list(), list(range)),
                             list("hgetall", 2, list("readonly"), 1, 1, 1, list(), list(), list(range)),
                             list("set", 3, list("write"), 1, 1, 1, list(), list(), list(range))),
-                    new NodeReply.Nothing()));
+                    new NodeReply.Nil()));
         }
 
         private static NodeReply list(Object... items) {
-            return new NodeReply.Sequence(Stream.of(items)
+            return new NodeReply.Array(Stream.of(items)
                     .map(item -> switch (item) {
                         case NodeReply reply -> reply;
-                        case Integer number -> new NodeReply.Whole(number);
+                        case Integer number -> new NodeReply.Int(number);
                         default -> NodeReply.Text.of(item.toString());
                     })
                     .toList());
@@ -104,7 +104,7 @@ class ConsoleViewModelTest {
         List<NodeAddress> asked = new ArrayList<>();
         servers.reply = node -> {
             asked.add(node);
-            return new NodeReply.Nothing();
+            return new NodeReply.Nil();
         };
         for (int last = 0x80; last <= 0x8f; last++) {
             int slot = HashSlot.of(new byte[] {'k', (byte) last});
@@ -125,7 +125,7 @@ class ConsoleViewModelTest {
     void equalAnswersAreShownOnceAndTheOtherIsNamed() {
         NodeAddress other = console.nodes().getFirst();
         int all = console.nodes().size();
-        servers.reply = node -> new NodeReply.Whole(node.equals(other) ? 1 : 0);
+        servers.reply = node -> new NodeReply.Int(node.equals(other) ? 1 : 0);
 
         assertThat(console.enter("dbsize")).isTrue();
         assertThat(shown())
@@ -166,7 +166,7 @@ class ConsoleViewModelTest {
 
     @Test
     void aLargeValueIsOnlyReadWithConsent() {
-        servers.reply = node -> new NodeReply.Whole(ConsoleViewModel.LARGE_BYTES + 1);
+        servers.reply = node -> new NodeReply.Int(ConsoleViewModel.LARGE_BYTES + 1);
         console.enter("HGETALL k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1");
         assertThat(new ConsoleWords(Locale.ENGLISH)

@@ -22,7 +22,7 @@ import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;
@@ -67,8 +67,8 @@ class HealthViewModelTest {
     @Test
     void aReadOnlySideIsNeitherHealthyNorAnnouncedWork() {
         Finding closed = new ServerFinding.ReadOnly(List.of(SampleDeployment.HOST01_6381));
-        Health judged = Health.of(List.of(closed), Health.Circumstances.USUAL);
-        Standing standing = new Standing(judged, Allowance.NONE, false, OptionalLong.empty());
+        Health judged = Health.of(List.of(closed), Health.Circumstances.DEFAULT);
+        HealthVerdict standing = new HealthVerdict(judged, Allowance.NONE, false, OptionalLong.empty());
 
         assertThat(judged.state()).isEqualTo(HealthState.MAINTENANCE);
         assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC)

@@ -18,7 +18,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -104,8 +104,8 @@ class PlainPairTest {
     void storyHeadlineAndPictureNameASplitBrain() {
         String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
         DeploymentSnapshot split = at(2, MASTER, PROMOTED);
-        Standing standing = new Standing(
-                Health.of(List.of(SPLIT), Health.Circumstances.USUAL), Allowance.NONE, false, OptionalLong.empty());
+        HealthVerdict standing = new HealthVerdict(
+                Health.of(List.of(SPLIT), Health.Circumstances.DEFAULT), Allowance.NONE, false, OptionalLong.empty());
         Moment moment = new Moment(
                 split,
                 2,

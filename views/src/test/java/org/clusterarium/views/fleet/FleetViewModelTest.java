@@ -25,7 +25,7 @@ import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.RecordedDay;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.watch.Deployment;
@@ -49,7 +49,7 @@ class FleetViewModelTest {
         DeploymentSnapshot now = of.timeline().snapshotAt(of.nowMicros());
         return new DeploymentStatus(
                 of.name(),
-                new Standing(new Health(state, List.of(), List.of()), Allowance.NONE, false, OptionalLong.empty()),
+                new HealthVerdict(new Health(state, List.of(), List.of()), Allowance.NONE, false, OptionalLong.empty()),
                 now.timeMicros(),
                 now,
                 Figures.of(now, Optional.empty()),
@@ -92,8 +92,8 @@ class FleetViewModelTest {
         open.set(0, new SampleDeployment(SampleDeployment.FAIL));
         see(HealthState.HEALTHY, HealthState.OUTAGE);
         assertThat(words.next(fleet.rows().get().getFirst())).isNotEmpty();
-        FleetView.Ways nowhere = (FleetView.Ways) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {FleetView.Ways.class}, (proxy, method, arguments) -> null);
+        FleetView.Navigation nowhere = (FleetView.Navigation) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FleetView.Navigation.class}, (proxy, method, arguments) -> null);
         FleetView view = FxStage.onFx(() -> new FleetView(fleet, nowhere, Locale.ENGLISH));
         Stage stage = FxStage.show(view, Theme.DARK, 1440, 400);
         FxStage.settle(stage, () -> {});
@@ -114,9 +114,9 @@ class FleetViewModelTest {
         fleet.fleet().set(() -> List.of(status(shop, HealthState.HEALTHY, List.of(old, outage, later))));
         fleet.refresh();
         List<Object> opened = new ArrayList<>();
-        FleetView.Ways ways = (FleetView.Ways) Proxy.newProxyInstance(
+        FleetView.Navigation ways = (FleetView.Navigation) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {FleetView.Ways.class},
+                new Class<?>[] {FleetView.Navigation.class},
                 (proxy, method, arguments) -> opened.add(arguments[1]));
 
         String sentence = FxStage.onFx(() -> {

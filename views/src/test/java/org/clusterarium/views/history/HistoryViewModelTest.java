@@ -71,7 +71,7 @@ class HistoryViewModelTest {
     void oneQuestionIsUnderWayAndTheLastChoiceWins() {
         viewModel.pulse(0);
         viewModel.choose(Span.WEEK);
-        viewModel.pulse(HistoryViewModel.PATIENCE_MICROS - 1);
+        viewModel.pulse(HistoryViewModel.TIMEOUT_MICROS - 1);
         assertThat(viewModel.slow().get()).isFalse();
         viewModel.choose(Span.HOUR);
         viewModel.pulse(1);

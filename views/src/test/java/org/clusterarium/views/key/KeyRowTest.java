@@ -8,14 +8,14 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
-import org.clusterarium.model.key.KeySearch.Found;
+import org.clusterarium.model.key.KeySearch.Match;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 
 class KeyRowTest {
-    private static Found key(String name, long bytes) {
-        return new Found(
+    private static Match key(String name, long bytes) {
+        return new Match(
                 new KeyId(name, 0),
                 new NodeAddress("10.0.0.7", 6379, 0),
                 Optional.of(new KeyDetails.Facts(KeyType.HASH, "hash", bytes, -1, "", OptionalLong.empty())));
@@ -31,7 +31,7 @@ class KeyRowTest {
 
     @Test
     void prefixesAddUpTheirKeysAndTheLargestComeFirst() {
-        List<Found> keys = List.of(
+        List<Match> keys = List.of(
                 key("cart:1", 10), key("cart:old:1", 20), key("cart:old:2", 30), key("a:b:alone", 70), key("top", 1));
 
         assertThat(outline(KeyRow.tree(keys)))

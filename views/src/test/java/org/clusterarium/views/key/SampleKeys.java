@@ -103,7 +103,7 @@ final class SampleKeys implements KeyService {
     public CompletionStage<Void> search(KeySearch search, KeySearch.Listener listener) {
         for (String name : values.keySet()) {
             if (listener.isWanted()) {
-                listener.found(new KeySearch.Found(new KeyId(name, 0), NODE, Optional.empty()));
+                listener.found(new KeySearch.Match(new KeyId(name, 0), NODE, Optional.empty()));
                 listener.reached(values.size(), values.size());
             }
         }

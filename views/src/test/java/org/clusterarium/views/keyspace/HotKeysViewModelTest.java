@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.investigate.HotKeySearch;
-import org.clusterarium.model.investigate.HotKeys.Way;
+import org.clusterarium.model.investigate.HotKeys.Method;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.Table;
@@ -44,10 +44,10 @@ class HotKeysViewModelTest {
     @Test
     void serversAreWatchedForSomeSecondsInTheWayThatTheUserHasChosen() {
         connect();
-        page.search(Way.MONITOR);
+        page.search(Method.MONITOR);
 
         assertThat(searches).singleElement().satisfies(search -> {
-            assertThat(search.way()).isEqualTo(Way.MONITOR);
+            assertThat(search.way()).isEqualTo(Method.MONITOR);
             assertThat(search.most()).hasSeconds(HotKeysViewModel.SECONDS);
             assertThat(search.isStopped().getAsBoolean()).isFalse();
             page.stop();
@@ -59,7 +59,7 @@ class HotKeysViewModelTest {
     @Test
     void aSearchEndsWithItsDeployment() {
         connect();
-        page.search(Way.HOTKEYS);
+        page.search(Method.HOTKEYS);
         connect();
         assertThat(searches.getFirst().isStopped().getAsBoolean()).isTrue();
         assertThat(page.state().get().report()).isEmpty();
@@ -68,9 +68,9 @@ class HotKeysViewModelTest {
     @Test
     void theLastResultStaysWhenServersCannotBeAsked() {
         connect();
-        page.search(Way.HOTKEYS);
+        page.search(Method.HOTKEYS);
         servers.refuseInvestigations();
-        page.search(Way.HOTKEYS);
+        page.search(Method.HOTKEYS);
         assertThat(page.state().get().failure()).contains("No node answers.");
         assertThat(page.state().get().report()).isPresent();
         assertThat(page.state().get().isSearching()).isFalse();

@@ -28,7 +28,6 @@ import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Slots dragged onto the owners' legend through the whole window with the mouse. */
-@Tag("slow")
 class WindowDragTest {
     private final SampleOperations port = new SampleOperations();
     private final FxRobot robot = new FxRobot();
@@ -116,6 +115,7 @@ class WindowDragTest {
     }
 
     @Test
+    @Tag("slow")
     void escapeCallsADragOffAndThenGivesUpWhatIsStaged() {
         selectSlots();
         robot.moveTo(onSlots(0.45, 0.12)).press(MouseButton.PRIMARY);

@@ -2,6 +2,7 @@ package org.clusterarium.views.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.plan.PlanObstacle;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -33,6 +34,9 @@ class BundlesTest {
     void chineseHasTheSameKeysAndPlaceholders(Path english) throws IOException {
         Properties texts = read(english);
         Properties translated = read(chineseOf(english));
+        if (english.endsWith("Reason.properties")) {
+            Stream.of(PlanObstacle.values()).forEach(reason -> texts.setProperty(reason.name(), reason.sentence()));
+        }
 
         assertThat(translated.stringPropertyNames()).isEqualTo(texts.stringPropertyNames());
         for (String key : texts.stringPropertyNames()) {

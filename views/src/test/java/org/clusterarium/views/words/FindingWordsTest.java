@@ -55,7 +55,7 @@ class FindingWordsTest {
     void everyFactOfAnIncidentIsKeptInAFileAndTold(String language) throws ReflectiveOperationException, IOException {
         List<IncidentFact> facts = new ArrayList<>();
         for (Class<?> kind : WireNames.kinds(Finding.class).values()) {
-            facts.add(new IncidentFact.Found(0, (Finding) sample(kind), OptionalLong.empty()));
+            facts.add(new IncidentFact.NewFinding(0, (Finding) sample(kind), OptionalLong.empty()));
         }
         NodeId node = SampleDeployment.HOST01_6381;
         for (OptionalLong until : List.of(OptionalLong.empty(), OptionalLong.of(7_900_000))) {
@@ -65,7 +65,7 @@ class FindingWordsTest {
                     new IncidentFact.WithoutReplica(0, node, until),
                     new IncidentFact.ClusterDown(0, until),
                     new IncidentFact.NoAnswer(0, until),
-                    new IncidentFact.Found(0, new Finding.NotAsked(node), until)));
+                    new IncidentFact.NewFinding(0, new Finding.NotAsked(node), until)));
         }
         facts.addAll(List.of(
                 new IncidentFact.MasterFailed(0, node),

@@ -42,14 +42,14 @@ public final class BackupScan {
      *
      * @param expired keys that have expired since it was made, and are left out
      */
-    public record Found(BackupContent content, long expired) {}
+    public record Result(BackupContent content, long expired) {}
 
     /**
      * Blocks.
      *
      * @throws RefusedException if a file is missing, damaged, or not readable for this program
      */
-    public static Found of(Path folder) throws IOException {
+    public static Result of(Path folder) throws IOException {
         BackupScan all = new BackupScan();
         long now = System.currentTimeMillis();
         try (WorkerPool workers = new WorkerPool()) {
@@ -61,7 +61,7 @@ public final class BackupScan {
                 all.add(WorkerPool.result(scan));
             }
         }
-        return new Found(all.content(folder), all.expired);
+        return new Result(all.content(folder), all.expired);
     }
 
     /**
@@ -118,12 +118,12 @@ public final class BackupScan {
 
     /** One file; plain numbers, for there are millions of keys. */
     private static final class Shard {
-        private static final int MOST_VERSIONS = 256;
+        private static final int MAX_VERSIONS = 256;
         /** The memory that a key and its value need beside their bytes; for files that do not tell the memory. */
         private static final int BESIDE = 60;
 
-        private final long[] versions = new long[MOST_VERSIONS];
-        private final String[] examples = new String[MOST_VERSIONS];
+        private final long[] versions = new long[MAX_VERSIONS];
+        private final String[] examples = new String[MAX_VERSIONS];
         private final Map<String, Long> modules = new TreeMap<>();
         private final long[] bytes = new long[HashSlot.COUNT];
         private long keys;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataRestore {
     private static final long PAUSE_MILLIS = 200;
     /** Long enough for a failover with the default node timeout, or the restart of a server. */
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
 
     /** How long a server may be silent while it is at work on a large value. */
     private static final long SILENCE_MILLIS = 30_000;
@@ -157,8 +157,8 @@ public final class DataRestore {
 
     private void waitFor(Reason trouble, long sinceNanos) throws IOException {
         Reason why = PASSING.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
-        boolean isTransient = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Failure(trouble.text()));
-        if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)) {
+        boolean isTransient = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Error(trouble.text()));
+        if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
             throw new RefusedException(why);
         }
         awaited = Optional.of(why);
@@ -166,7 +166,7 @@ public final class DataRestore {
         pause();
     }
 
-    private static boolean passes(NodeReply.Failure error) {
+    private static boolean passes(NodeReply.Error error) {
         return MigrateCommand.Outcome.of(error) == MigrateCommand.Outcome.TRY_AGAIN || MOVED.contains(error.code());
     }
 

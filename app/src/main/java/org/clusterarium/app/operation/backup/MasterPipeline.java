@@ -93,10 +93,10 @@ final class MasterPipeline {
     }
 
     /** Gives up if the server has been at the same load for so long. */
-    void mustMove(long patienceMillis) {
+    void mustMove(long timeoutMillis) {
         long since = busySinceNanos;
-        if (since != IDLE && System.nanoTime() - since > TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
-            fail("no answer within " + patienceMillis + " ms");
+        if (since != IDLE && System.nanoTime() - since > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+            fail("no answer within " + timeoutMillis + " ms");
         }
     }
 

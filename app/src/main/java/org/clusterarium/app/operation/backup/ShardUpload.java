@@ -20,9 +20,9 @@ import org.clusterarium.model.topology.SlotSet;
  * Reads one file of a backup, and hands its keys to the pipelines of the masters that own their slots. Strings go by MSET, everything else as it is in the file by
  * RESTORE, which spares this program the decoding.
  */
-final class ShardUpload implements SlotGroups.Way {
+final class ShardUpload implements SlotGroups.CommandSink {
     /** Longer strings gain nothing by MSET. */
-    private static final int MOST_TEXT = 4 << 10;
+    private static final int MAX_TEXT = 4 << 10;
 
     private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());
     private static final byte[] REPLACE = bytes("REPLACE");
@@ -115,7 +115,7 @@ final class ShardUpload implements SlotGroups.Way {
         }
         counts[slot]++;
         expires |= file.expires();
-        byte[] text = file.expires() ? null : file.text(MOST_TEXT);
+        byte[] text = file.expires() ? null : file.text(MAX_TEXT);
         if (text == null) {
             restore(file, slot);
         } else {

@@ -16,25 +16,25 @@ final class SlotGroups {
     /** More than the longest key and string that are collected. */
     private static final int RESERVE = 1 << 20;
 
-    private static final int MOST_STRINGS = 1 << 17;
+    private static final int MAX_STRINGS = 1 << 17;
     /** In one command, which other clients wait for. */
-    private static final int MOST_TOGETHER = 200;
+    private static final int MAX_TOGETHER = 200;
 
     private static final byte[] SET = "MSET".getBytes(StandardCharsets.US_ASCII);
     private static final int NONE = -1;
 
     private final CommandBuffer words = new CommandBuffer(BYTES + RESERVE);
     /** Where each string begins in the words, and the next string of its slot. */
-    private final int[] starts = new int[MOST_STRINGS + 1];
+    private final int[] starts = new int[MAX_STRINGS + 1];
 
-    private final int[] next = new int[MOST_STRINGS];
+    private final int[] next = new int[MAX_STRINGS];
     private final int[] first = new int[HashSlot.COUNT];
     private final int[] last = new int[HashSlot.COUNT];
     private final int[] counts = new int[HashSlot.COUNT];
     private int strings;
 
     /** Takes commands on their way. */
-    interface Way {
+    interface CommandSink {
         /** The buffer to which commands for the owner of a slot are added. */
         CommandBuffer to(int slot) throws IOException;
 
@@ -47,7 +47,7 @@ final class SlotGroups {
     }
 
     boolean isFull() {
-        return strings == MOST_STRINGS || words.length() > BYTES;
+        return strings == MAX_STRINGS || words.length() > BYTES;
     }
 
     void add(int slot, byte[] key, byte[] value) {
@@ -67,12 +67,12 @@ final class SlotGroups {
     }
 
     /** Sends everything, slot by slot. */
-    void leave(Way way) throws IOException {
+    void leave(CommandSink way) throws IOException {
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             int left = counts[slot];
             int at = first[slot];
             while (left > 0) {
-                int together = Math.min(left, MOST_TOGETHER);
+                int together = Math.min(left, MAX_TOGETHER);
                 CommandBuffer to = way.to(slot);
                 to.begin(1 + 2 * together);
                 to.word(SET);

@@ -40,13 +40,13 @@ public final class MoveRisks {
     /** Keys of one node that are looked at in a second: a few hundredths of what it can do. */
     private static final long KEYS_PER_SECOND = 10_000;
     /** Keys of a node that are looked at where one of them could stop it for longer than the node timeout. */
-    private static final long MOST_KEYS = 100_000;
+    private static final long MAX_KEYS = 100_000;
     /** The most keys of a node that are measured if a big key only causes a short pause. */
     private static final long SOME_KEYS = 10_000;
     /** Keys of each slot that are looked at where only the size of the slots counts. */
     private static final long KEYS_PER_SLOT = 3;
     /** More big keys than this are not named one by one. */
-    private static final int MOST_NAMED = 20;
+    private static final int MAX_NAMED = 20;
     /** How much longer a slot takes where masters wait for their replicas, as seen of Valkey 8.1 and 9.1 on two cores. */
     private static final long WAITING_MILLIS = 2;
     /** How much longer a slot takes where masters wait for their replicas and have several databases. */
@@ -101,10 +101,10 @@ public final class MoveRisks {
         MoveRisks look = new MoveRisks(context);
         Map<NodeId, SlotSet> slots = look.slots(move -> narrow.contains(move.target()));
         ScanPace pace = new ScanPace(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
-        Map<NodeId, KeyWeights.Found> found = new TreeMap<>();
+        Map<NodeId, KeyWeights.Weights> found = new TreeMap<>();
         slots.forEach(
                 (source, moved) -> found.putAll(look.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
-        SlotLoad bytes = load(found.values(), KeyWeights.Found::bytes);
+        SlotLoad bytes = load(found.values(), KeyWeights.Weights::bytes);
         for (NodeId target : narrow) {
             look.capabilities.requireRoom(
                     target,
@@ -141,21 +141,21 @@ public final class MoveRisks {
         Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
         ScanPace pace = new ScanPace(KEYS_PER_SECOND, progress, all.size());
-        Map<NodeId, CompletableFuture<KeyWeights.Found>> asked = new TreeMap<>();
+        Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked = new TreeMap<>();
         all.forEach((source, slots) -> {
             long most = !byUs.containsKey(source)
                     ? KEYS_PER_SLOT * slots.size()
-                    : capabilities.mayStall(source) ? MOST_KEYS : SOME_KEYS;
+                    : capabilities.mayStall(source) ? MAX_KEYS : SOME_KEYS;
             asked.put(source, weigh(source, slots, most, pace));
         });
-        Map<NodeId, KeyWeights.Found> found = joined(asked);
+        Map<NodeId, KeyWeights.Weights> found = joined(asked);
         if (!progress.isWanted()) {
             throw new CancellationException("The look was called off");
         }
         long seen = 0;
         long there = 0;
         for (Map.Entry<NodeId, SlotSet> one : byUs.entrySet()) {
-            KeyWeights.Found keys = Objects.requireNonNull(found.get(one.getKey()));
+            KeyWeights.Weights keys = Objects.requireNonNull(found.get(one.getKey()));
             seen += keys.seen();
             there += keys.all();
             name(one.getKey(), one.getValue(), keys.heavy());
@@ -166,20 +166,20 @@ public final class MoveRisks {
         return new MoveContents(figures(found.values()), risks);
     }
 
-    private static SlotFigures figures(Collection<KeyWeights.Found> found) {
-        boolean isCounted = found.stream().allMatch(KeyWeights.Found::isTold);
+    private static SlotFigures figures(Collection<KeyWeights.Weights> found) {
+        boolean isCounted = found.stream().allMatch(KeyWeights.Weights::isTold);
         boolean isWeighed = found.stream().allMatch(one -> one.seen() > 0 || one.all() == 0);
         return new SlotFigures(
-                isCounted ? Optional.of(load(found, KeyWeights.Found::keys)) : Optional.empty(),
-                isCounted && isWeighed ? Optional.of(load(found, KeyWeights.Found::bytes)) : Optional.empty(),
+                isCounted ? Optional.of(load(found, KeyWeights.Weights::keys)) : Optional.empty(),
+                isCounted && isWeighed ? Optional.of(load(found, KeyWeights.Weights::bytes)) : Optional.empty(),
                 Optional.empty());
     }
 
     private static SlotLoad load(
-            Collection<KeyWeights.Found> found, Function<KeyWeights.Found, Map<Integer, Long>> figure) {
+            Collection<KeyWeights.Weights> found, Function<KeyWeights.Weights, Map<Integer, Long>> figure) {
         long[] perSlot = new long[HashSlot.COUNT];
         found.forEach(one ->
-                figure.apply(one).forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MOST_PER_SLOT)));
+                figure.apply(one).forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT)));
         return SlotLoad.of(perSlot);
     }
 
@@ -210,31 +210,31 @@ public final class MoveRisks {
         return slots;
     }
 
-    private Map<NodeId, KeyWeights.Found> weigh(Map<NodeId, SlotSet> bySource, long mostKeys, ScanPace pace) {
-        Map<NodeId, CompletableFuture<KeyWeights.Found>> asked = new TreeMap<>();
-        bySource.forEach((source, slots) -> asked.put(source, weigh(source, slots, mostKeys, pace)));
+    private Map<NodeId, KeyWeights.Weights> weigh(Map<NodeId, SlotSet> bySource, long maxKeys, ScanPace pace) {
+        Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked = new TreeMap<>();
+        bySource.forEach((source, slots) -> asked.put(source, weigh(source, slots, maxKeys, pace)));
         return joined(asked);
     }
 
-    private CompletableFuture<KeyWeights.Found> weigh(NodeId source, SlotSet slots, long mostKeys, ScanPace pace) {
+    private CompletableFuture<KeyWeights.Weights> weigh(NodeId source, SlotSet slots, long maxKeys, ScanPace pace) {
         return new KeyWeights(context.gateway(), capabilities.databases(), pace)
-                .at(context.routes().addressOf(source), slots, mostKeys)
+                .at(context.routes().addressOf(source), slots, maxKeys)
                 .toCompletableFuture();
     }
 
-    private static Map<NodeId, KeyWeights.Found> joined(Map<NodeId, CompletableFuture<KeyWeights.Found>> asked) {
-        Map<NodeId, KeyWeights.Found> found = new TreeMap<>();
+    private static Map<NodeId, KeyWeights.Weights> joined(Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked) {
+        Map<NodeId, KeyWeights.Weights> found = new TreeMap<>();
         asked.forEach((source, answer) -> found.put(source, answer.join()));
         return found;
     }
 
     private void name(NodeId source, SlotSet byUs, List<KeyWeights.Heavy> heavy) {
-        long patience = capabilities.nodeTimeoutMillis(source);
+        long timeout = capabilities.nodeTimeoutMillis(source);
         heavy.stream()
                 .filter(one -> byUs.contains(one.place().slot()))
                 .sorted(Comparator.comparingLong(KeyWeights.Heavy::bytes).reversed())
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .forEach(one -> risks.add(new Risk.BigKey(
-                        source, one.place().slot(), one.name(), one.bytes(), one.millis(), one.millis() >= patience)));
+                        source, one.place().slot(), one.name(), one.bytes(), one.millis(), one.millis() >= timeout)));
     }
 }

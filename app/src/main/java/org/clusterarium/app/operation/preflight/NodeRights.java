@@ -111,7 +111,7 @@ final class NodeRights {
         List<NodeCommand> scripts = rights.stream().map(AclRights::script).toList();
         return gateway.sendAll(node, database, scripts).thenAccept(replies -> {
             for (int i = 0; i < rights.size(); i++) {
-                if (replies.get(i) instanceof NodeReply.Whole may) {
+                if (replies.get(i) instanceof NodeReply.Int may) {
                     hasSelectors = true;
                     if (may.value() == 0) {
                         lacking.add(rights.get(i));
@@ -124,7 +124,7 @@ final class NodeRights {
     }
 
     private boolean isNoted(String right, NodeReply reply, int database) {
-        String said = reply instanceof NodeReply.Failure failure
+        String said = reply instanceof NodeReply.Error failure
                 ? failure.message()
                 : reply.text().orElse("");
         // the denial of a sub-command by its name is as old as selectors
@@ -168,10 +168,10 @@ final class NodeRights {
     }
 
     private static boolean isDenied(NodeReply reply) {
-        return reply instanceof NodeReply.Failure refused && refused.code().equals("NOPERM");
+        return reply instanceof NodeReply.Error refused && refused.code().equals("NOPERM");
     }
 
     private static boolean isUnknown(NodeReply reply) {
-        return reply instanceof NodeReply.Failure refused && refused.message().startsWith("ERR unknown command");
+        return reply instanceof NodeReply.Error refused && refused.message().startsWith("ERR unknown command");
     }
 }

@@ -20,7 +20,7 @@ public record CreateRollback(OperationContext context, Plan plan) {
         List<NodeAddress> nodes =
                 plan.nodes().stream().map(PlannedNode::address).toList();
         boolean areEmpty = ServerQuery.askEach(context.gateway(), nodes.stream(), NodeCommand.of("DBSIZE")).stream()
-                .allMatch(reply -> reply instanceof NodeReply.Whole keys && keys.value() == 0);
+                .allMatch(reply -> reply instanceof NodeReply.Int keys && keys.value() == 0);
         return areEmpty
                 && ServerQuery.askEach(context.gateway(), nodes.stream(), NodeCommand.of("CLUSTER", "RESET", "SOFT"))
                         .stream()

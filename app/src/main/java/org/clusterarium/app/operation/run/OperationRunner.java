@@ -95,7 +95,7 @@ public final class OperationRunner {
             RunnerOptions options,
             OperationListener listener) {
         this(
-                new StepContext(context, state.operation().plan(), now, ServerCapabilities.LEAST, options),
+                new StepContext(context, state.operation().plan(), now, ServerCapabilities.MINIMAL, options),
                 journal,
                 state,
                 listener,

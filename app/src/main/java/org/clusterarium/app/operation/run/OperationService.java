@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
 /** Operations of one session: at most one is under way, on a thread of its own; the command line uses the same {@link OperationRun}. */
 public final class OperationService implements SessionWork {
     private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
-    private static final Duration PATIENCE_AT_THE_END = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT_AT_THE_END = Duration.ofSeconds(15);
 
     private final SessionAccess place;
     private final OperationContext context;
@@ -88,7 +88,7 @@ public final class OperationService implements SessionWork {
     /** On the servers of a session. Backups go to a folder beside that of the journals. */
     public static SessionWork on(SessionAccess place, Path journals) {
         OperationContext context = new OperationContext(
-                place.gateway().carryingOut(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
+                place.gateway().forSteps(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
         return new OperationService(
                 place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }
@@ -118,7 +118,7 @@ public final class OperationService implements SessionWork {
     @Override
     public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
         return async(() -> questions.apply(new NodeInvestigator(
-                new NodeInvestigator.Ways(place.gateway(), place.secrets()),
+                new NodeInvestigator.Access(place.gateway(), place.secrets()),
                 place.guide().nodes())));
     }
 
@@ -136,7 +136,7 @@ public final class OperationService implements SessionWork {
     @Override
     public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
         return async(() -> ConfigurationChange.plan(
-                place.gateway().watcher(),
+                place.gateway().forPolling(),
                 place.survey(Set.of(), SurveyProgress.NONE).picture(),
                 place.look().stream()
                         .filter(node -> nodes.contains(node.address().hostAndPort()))
@@ -162,7 +162,7 @@ public final class OperationService implements SessionWork {
                     .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
             // a member keeps its login; the planner refuses it as a source
             return isMember
-                    ? OutsideServer.databases(place.gateway().watcher(), source)
+                    ? OutsideServer.databases(place.gateway().forPolling(), source)
                     : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
         });
     }
@@ -170,13 +170,13 @@ public final class OperationService implements SessionWork {
     @Override
     public CompletionStage<RestoreFacts> backup(String folder) {
         return async(() -> {
-            BackupScan.Found found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
-            return NodeReaders.ask(place.gateway().watcher(), MergedView.of(views()), found.content());
+            BackupScan.Result found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
+            return NodeReaders.ask(place.gateway().forPolling(), MergedView.of(views()), found.content());
         });
     }
 
     private JoinCandidates newcomers() {
-        return new JoinCandidates(place.gateway().watcher(), place.guide().routes(), place.guide()::reachedAt);
+        return new JoinCandidates(place.gateway().forPolling(), place.guide().routes(), place.guide()::reachedAt);
     }
 
     @Override
@@ -290,7 +290,7 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<List<UnfinishedOperation>> left() {
+    public CompletionStage<List<UnfinishedOperation>> unfinished() {
         return async(() -> {
             List<NodeView> views = views();
             List<UnfinishedOperation> left = new ArrayList<>();
@@ -306,7 +306,7 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<OperationProgress> resumeLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
         return begin(() -> {
             List<NodeView> views = views();
             OperationRun one = reopen(id, MergedView.of(views), pace);
@@ -323,7 +323,7 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<OperationProgress> rollBackLeft(String id, OperationPace pace) {
+    public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
         return begin(() -> {
             List<NodeView> found = views();
             try (OperationRun one = reopen(id, MergedView.of(found), pace)) {
@@ -369,7 +369,7 @@ public final class OperationService implements SessionWork {
         try {
             if (thread != null && last != null) {
                 last.pause();
-                if (!thread.join(PATIENCE_AT_THE_END)) {
+                if (!thread.join(TIMEOUT_AT_THE_END)) {
                     LOG.warn("No safe point was reached in time; the next start finds {}", last.journal());
                 }
             }

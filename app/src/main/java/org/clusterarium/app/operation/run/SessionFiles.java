@@ -61,7 +61,7 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
 
     private StoredFactsReader reader() {
         return new StoredFactsReader(
-                session.gateway().watcher(),
+                session.gateway().forPolling(),
                 session.guide().routes(),
                 session.secrets(),
                 KnownServers.in(journals.stateFolder()));

@@ -53,11 +53,11 @@ record SuccessorWatch(
      * @return the cluster in which the steps can go on; empty if they failed for another reason, or no replica took over in time
      */
     Optional<List<NodeView>> await(OperationState state, ServerCapabilities capabilities) throws IOException {
-        long patienceMillis = 2 * nodeTimeoutMillis(state, capabilities) + ELECTION_MILLIS;
+        long timeoutMillis = 2 * nodeTimeoutMillis(state, capabilities) + ELECTION_MILLIS;
         long began = System.nanoTime();
         try {
             while (!isStopWanted.getAsBoolean()
-                    && System.nanoTime() - began < TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
+                    && System.nanoTime() - began < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
                 List<NodeView> views =
                         ServerQuery.views(gateway, members(state.operation().plan()));
                 Optional<Succession> succession =

@@ -43,7 +43,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param now each node as it describes itself
  */
 record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopology now) {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Copies that lie at the target of an open slot are of this operation, unless it met keys of others. */
@@ -87,7 +87,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     /** Cancels them, and waits until they have ended one way or the other. Returns why some may go on. */
     List<Reason> cancel(Collection<AtomicMove> running) {
         List<Reason> left = new ArrayList<>();
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         running.forEach(move -> task(move).ifPresent(task -> ask(move, move.cancel(task.name()))));
         for (AtomicMove move : running) {
             while (task(move).isPresent()) {
@@ -107,7 +107,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     }
 
     private NodeReply ask(AtomicMove move, NodeCommand command) {
-        NodeReply none = new NodeReply.Nothing();
+        NodeReply none = new NodeReply.Nil();
         return now.node(move.node())
                 .filter(ClusterNode::isUsable)
                 .map(node -> gateway.send(node.address(), command)
@@ -168,7 +168,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
 
     private void remove(NodeId target, int slot) {
         // keys are copied in the first database only
-        NodeCommand list = new SlotPlace(slot, 0).list(SlotRelay.MOST_KEYS);
+        NodeCommand list = new SlotPlace(slot, 0).list(SlotRelay.MAX_KEYS);
         for (List<byte[]> keys = send(target, List.of(list)).texts();
                 !keys.isEmpty();
                 keys = send(target, List.of(list)).texts()) {

@@ -57,7 +57,7 @@ final class AgreementStep implements Step {
     private static final Duration LASTING = Duration.ofSeconds(10);
 
     /** At once; in large clusters gossip does the rest. */
-    private static final int MOST_INTRODUCTIONS = 64;
+    private static final int MAX_INTRODUCTIONS = 64;
 
     static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
 
@@ -223,7 +223,7 @@ final class AgreementStep implements Step {
                 .flatMap(gap -> gap.with().stream()
                         .filter(nodes::contains)
                         .flatMap(other -> meeting(gap.node(), other).stream()))
-                .limit(MOST_INTRODUCTIONS)
+                .limit(MAX_INTRODUCTIONS)
                 .forEach(meeting -> context.gateway().send(meeting.node(), meeting.command()));
     }
 

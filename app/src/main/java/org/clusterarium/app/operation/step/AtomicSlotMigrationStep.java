@@ -137,7 +137,7 @@ final class AtomicSlotMigrationStep implements Step {
     private List<ServerTask> tasks(StepIo io, Deadline deadline) {
         while (true) {
             NodeReply reply = io.ask(move.node(), move.poll());
-            if (reply instanceof NodeReply.Sequence) {
+            if (reply instanceof NodeReply.Array) {
                 return ServerTask.list(reply);
             } else if (reply.answered()) {
                 throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.said(reply));
@@ -152,8 +152,8 @@ final class AtomicSlotMigrationStep implements Step {
         keysOfTargetBefore = keys(io.ask(whole.target(), KEYSPACE));
         starts++;
         NodeReply reply = io.ask(move.node(), move.start());
-        mayRun = !(reply instanceof NodeReply.Failure);
-        if (reply instanceof NodeReply.Failure refused) {
+        mayRun = !(reply instanceof NodeReply.Error);
+        if (reply instanceof NodeReply.Error refused) {
             Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.said(refused));
             if (!AtomicMove.isTransient(refused.message())) {
                 throw new RefusedException(refusal);

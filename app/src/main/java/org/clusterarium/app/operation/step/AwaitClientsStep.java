@@ -26,7 +26,7 @@ record AwaitClientsStep(PlanStep.AwaitClients step) implements Step {
 
     @Override
     public void run(StepIo io) {
-        long seconds = PlanStep.AwaitClients.MOST_PATIENCE_SECONDS;
+        long seconds = PlanStep.AwaitClients.MAX_TIMEOUT_SECONDS;
         Deadline deadline = io.deadline(Duration.ofSeconds(seconds));
         Optional<Long> moved = moved(io);
         Deadline quiet = io.deadline(QUIET);

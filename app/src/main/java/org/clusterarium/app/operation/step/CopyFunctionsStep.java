@@ -39,7 +39,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
     /** The code of the libraries that only the source has, by name. */
     private Map<String, String> missingLibraries(StepIo io) {
         NodeReply atSource = io.ask(step.source(), ServerFeatures.LIBRARIES);
-        boolean mayNotAsk = atSource instanceof NodeReply.Failure refusal && refusal.code().equals("NOPERM");
+        boolean mayNotAsk = atSource instanceof NodeReply.Error refusal && refusal.code().equals("NOPERM");
         if (!atSource.answered() || mayNotAsk) {
             throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.said(atSource));
         }

@@ -35,7 +35,7 @@ record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {
         List<NodeCommand> commands = new ArrayList<>();
         for (MisplacedKeys.Values values : copies.dump(keys)) {
             boolean isAtOwner = values.atOwner() instanceof NodeReply.Text;
-            if (!isAtOwner && !(values.atOwner() instanceof NodeReply.Nothing)) {
+            if (!isAtOwner && !(values.atOwner() instanceof NodeReply.Nil)) {
                 copies.retry(Reason.said(values.atOwner()));
                 return;
             } else if (isAtOwner && (step.differing() || values.areSame())) {

@@ -37,7 +37,7 @@ final class DeleteSlotsStep extends SlotTableStep {
                 .toList();
         for (int database = 0; database < io.context().capabilities().databases(); database++) {
             List<NodeReply> counts = io.askIn(database, io.context().addressOf(node()), questions);
-            if (!counts.stream().allMatch(count -> count instanceof NodeReply.Whole keys && keys.value() == 0)) {
+            if (!counts.stream().allMatch(count -> count instanceof NodeReply.Int keys && keys.value() == 0)) {
                 throw new RefusedException(PlanObstacle.KEYS_WITHOUT_OWNER, node());
             }
         }

@@ -95,7 +95,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         }
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < replies.size(); i++) {
-            if (!(replies.get(i) instanceof NodeReply.Whole found)) {
+            if (!(replies.get(i) instanceof NodeReply.Int found)) {
                 throw new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(replies.get(i)));
             } else if (found.value() == 0) {
                 missing.add(sought.get(i));

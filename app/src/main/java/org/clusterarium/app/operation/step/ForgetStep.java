@@ -62,7 +62,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
     }
 
     private static boolean isUnknown(NodeReply reply) {
-        return reply instanceof NodeReply.Failure refused && refused.message().contains("Unknown node");
+        return reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node");
     }
 
     /** Adds the nodes that have learnt of the node again to the untold ones. Returns why the step is not done. */

@@ -81,7 +81,7 @@ final class ImportStep implements Step {
         return context
                 .gateway()
                 .send(step.source(), NodeCommand.of("INFO", "cluster"))
-                .exceptionally(refused -> new NodeReply.Nothing())
+                .exceptionally(refused -> new NodeReply.Nil())
                 .toCompletableFuture()
                 .join()
                 .text()
@@ -136,7 +136,7 @@ final class ImportStep implements Step {
     private List<NodeReply> scan(StepIo io, String cursor) {
         while (true) {
             io.awaitThrottle();
-            int count = Math.min(SCANNED, context.throttle().mostKeys());
+            int count = Math.min(SCANNED, context.throttle().maxKeys());
             NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
             NodeReply page = io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
             if (page.items().size() == 2) {

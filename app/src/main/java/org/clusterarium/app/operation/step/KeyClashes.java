@@ -44,7 +44,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             List<byte[]> both = new ArrayList<>();
             List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
             for (int i = 0; i < keys.size(); i++) {
-                if (!(exists.get(i).getFirst() instanceof NodeReply.Whole number)) {
+                if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
                     return new KeyClashes(List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
                 }
                 (number.value() == 0 ? found.missing() : both).add(keys.get(i));
@@ -68,11 +68,11 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
                 NodeReply other = atOwners.get(i).get(1);
                 if (isTrouble(value) || isTrouble(other)) {
                     return Optional.of(isTrouble(value) ? value : other);
-                } else if (other instanceof NodeReply.Nothing) {
+                } else if (other instanceof NodeReply.Nil) {
                     found.missing().add(keys.get(i));
                 } else if (SameCopies.areSame(value, other)) {
                     found.same().add(keys.get(i));
-                } else if (!(value instanceof NodeReply.Nothing)) {
+                } else if (!(value instanceof NodeReply.Nil)) {
                     Reason ages = ages(atOwners.get(i).getFirst(), atSource.get(2 * i));
                     throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
                 }
@@ -100,11 +100,11 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
     }
 
     private static boolean isTrouble(NodeReply reply) {
-        return !(reply instanceof NodeReply.Text) && !(reply instanceof NodeReply.Nothing);
+        return !(reply instanceof NodeReply.Text) && !(reply instanceof NodeReply.Nil);
     }
 
     private static Reason ages(NodeReply there, NodeReply atSource) {
-        return there instanceof NodeReply.Whole one && atSource instanceof NodeReply.Whole other
+        return there instanceof NodeReply.Int one && atSource instanceof NodeReply.Int other
                 ? Reason.of(PlanObstacle.LAST_USED, one.value(), other.value())
                 : Reason.of(PlanObstacle.NEWER_UNKNOWN);
     }

@@ -33,10 +33,10 @@ import org.clusterarium.model.topology.NodeId;
  */
 final class MigrateQueue {
     /** MIGRATE commands that leave together. */
-    static final int MOST_IN_BATCH = 64;
+    static final int MAX_IN_BATCH = 64;
 
     /** Batches that are given away at once: one is at the source, and the other waits for its end. */
-    private static final int MOST_BATCHES = 2;
+    private static final int MAX_BATCHES = 2;
 
     private final ClusterGateway gateway;
     private final NodeRoutes routes;
@@ -63,7 +63,7 @@ final class MigrateQueue {
 
     /** The size of the next MIGRATE. */
     BatchSize size() {
-        int keys = Math.min(size.keys(), throttle.mostKeys());
+        int keys = Math.min(size.keys(), throttle.maxKeys());
         return new BatchSize(size.limits(), keys, size.timeoutMillis());
     }
 
@@ -84,27 +84,27 @@ final class MigrateQueue {
     /** Sends what may be sent now. */
     void send() {
         withhold();
-        while (batches < MOST_BATCHES && !waiting.isEmpty()) {
+        while (batches < MAX_BATCHES && !waiting.isEmpty()) {
             long now = System.nanoTime();
             long pause = throttle.waitNanos(now);
             if (pause > 0) {
                 wakeAfter(pause);
                 return;
             }
-            List<Waiting> batch = batch(waiting, throttle.mostKeys());
+            List<Waiting> batch = batch(waiting, throttle.maxKeys());
             throttle.sent(keys(batch), now);
             send(batch);
         }
     }
 
     /** As many keys as the pace permits, but at least one MIGRATE. */
-    private static List<Waiting> batch(Queue<Waiting> waiting, int mostKeys) {
+    private static List<Waiting> batch(Queue<Waiting> waiting, int maxKeys) {
         List<Waiting> batch = new ArrayList<>();
         int keys = 0;
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
             keys += next.request().keys().size();
             boolean fits = batch.isEmpty()
-                    || keys <= mostKeys && batch.size() < MOST_IN_BATCH && isSameWay(batch.getFirst(), next);
+                    || keys <= maxKeys && batch.size() < MAX_IN_BATCH && isSameWay(batch.getFirst(), next);
             if (!fits) {
                 break;
             }
@@ -190,7 +190,7 @@ final class MigrateQueue {
     }
 
     private static List<NodeReply> refused(List<Request> requests, Throwable refused) {
-        return Collections.nCopies(requests.size(), new NodeReply.Failure(Failures.message(refused)));
+        return Collections.nCopies(requests.size(), new NodeReply.Error(Failures.message(refused)));
     }
 
     /** The one before met trouble, which the runner shall hear of first. */

@@ -187,14 +187,14 @@ final class MigrateSlotsStep implements Step {
     /** Finds big keys while those of the step before still travel. */
     private MoveOptions withBigKeys(StepIo io) {
         // a slot is relayed in one piece, which a slow pace does not permit
-        boolean isFast = context.throttle().mostKeys() >= SlotRelay.MOST_KEYS;
+        boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
         MoveOptions how = options.move()
                 .withDatabases(capabilities.databases())
                 .withRelay(isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
         if (!capabilities.mayHoldBigKeys(move.source())) {
             return how;
         }
-        KeyWeights.Found weights =
+        KeyWeights.Weights weights =
                 io.await(new KeyWeights(context.gateway(), how.databases(), ScanPace.FREE).at(source(), move.slots(), MAX_WEIGHED));
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
                 .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))

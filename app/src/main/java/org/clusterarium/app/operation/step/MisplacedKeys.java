@@ -110,7 +110,7 @@ final class MisplacedKeys {
         while (!left.isEmpty()) {
             io.awaitThrottle();
             NodeReply reply = ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
-            if (!(reply instanceof NodeReply.Sequence)) {
+            if (!(reply instanceof NodeReply.Array)) {
                 throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.said(reply));
             }
             listed = reply.texts().stream().filter(key -> !staying.contains(ByteBuffer.wrap(key))).toList();

@@ -47,7 +47,7 @@ final class MoveKeysStep implements Step {
     }
 
     private List<byte[]> next(StepIo io, MisplacedKeys strays) {
-        return strays.next(Math.min(size.keys(), io.context().throttle().mostKeys()));
+        return strays.next(Math.min(size.keys(), io.context().throttle().maxKeys()));
     }
 
     private void migrate(StepIo io, MisplacedKeys strays, List<byte[]> keys, List<String> options) {

@@ -39,7 +39,7 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
     private boolean isKnownToSentinels(StepIo io) {
         String replica = io.context().addressOf(step.replica()).hostAndPort();
         return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "SLAVES", step.name())).stream()
-                .filter(NodeReply.Sequence.class::isInstance)
+                .filter(NodeReply.Array.class::isInstance)
                 .flatMap(reply -> SentinelReplyParser.replicas(reply).stream())
                 .filter(one -> one.instance().address().hostAndPort().equals(replica))
                 .allMatch(one -> one.priority() == step.priority());

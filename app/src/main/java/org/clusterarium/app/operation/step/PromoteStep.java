@@ -146,7 +146,7 @@ final class PromoteStep implements Step {
         NodeReply reply = io.ask(
                 step.master(),
                 NodeCommand.of("FAILOVER", "TO", listed.host(), Integer.toString(listed.port()), "TIMEOUT", Long.toString(HANDING_OVER_MILLIS)));
-        if (!(reply instanceof NodeReply.Failure error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
+        if (!(reply instanceof NodeReply.Error error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
             requireAccepted(reply);
         }
     }

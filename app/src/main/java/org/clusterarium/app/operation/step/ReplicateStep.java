@@ -38,7 +38,7 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                     : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master()))).getFirst();
             if (reply.isOk()) {
                 return;
-            } else if (!(reply instanceof NodeReply.Failure refused && refused.message().contains("Unknown node"))) {
+            } else if (!(reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node"))) {
                 throw new RefusedException(PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.said(reply));
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));

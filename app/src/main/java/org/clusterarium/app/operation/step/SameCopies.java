@@ -38,7 +38,7 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
     boolean in(SlotSet slots) {
         for (SlotPlace place : SlotPlace.in(slots, io.context().capabilities().databases())) {
             NodeReply listed = io.askIn(place.database(), source, List.of(place.list(MAX_KEYS + 1))).getFirst();
-            if (!(listed instanceof NodeReply.Sequence) || listed.items().size() > MAX_KEYS) {
+            if (!(listed instanceof NodeReply.Array) || listed.items().size() > MAX_KEYS) {
                 return false;
             }
             List<byte[]> keys = listed.texts();
@@ -54,7 +54,7 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
     private boolean areSame(int database, List<byte[]> keys) {
         List<NodeReply> exists = askTarget(database, "EXISTS", keys);
         List<byte[]> both = IntStream.range(0, keys.size())
-                .filter(i -> !exists.get(i).equals(new NodeReply.Whole(0)))
+                .filter(i -> !exists.get(i).equals(new NodeReply.Int(0)))
                 .mapToObj(keys::get)
                 .toList();
         List<NodeReply> atSource = io.askIn(database, source, both.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList());

@@ -126,7 +126,7 @@ final class SentinelFailoverStep implements Step {
     }
 
     private static boolean isAccepted(NodeReply reply) {
-        return reply.isOk() || reply instanceof NodeReply.Failure refused && refused.code().equals("INPROG");
+        return reply.isOk() || reply instanceof NodeReply.Error refused && refused.code().equals("INPROG");
     }
 
     /**
@@ -198,7 +198,7 @@ final class SentinelFailoverStep implements Step {
     private RefusedException callOff(StepIo io, WritePause pause) {
         io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
         NodeReply reset = io.ask(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
-        if (!(reset instanceof NodeReply.Whole)) {
+        if (!(reset instanceof NodeReply.Int)) {
             return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reset));
         }
         pause.endAfter(List.of());
@@ -242,7 +242,7 @@ final class SentinelFailoverStep implements Step {
 
     private boolean isAnySentinelBusy(StepIo io) {
         return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "MASTERS")).stream()
-                .filter(NodeReply.Sequence.class::isInstance)
+                .filter(NodeReply.Array.class::isInstance)
                 .map(masters -> SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of()))
                 .anyMatch(fields -> fields.getOrDefault("flags", "").contains("failover_in_progress"));
     }

@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks a Sentinel what it thinks of a master, and what it is itself. */
 record SentinelQuery(NodeAddress sentinel, String name) {
-    private static final NodeReply EMPTY = new NodeReply.Sequence(List.of());
+    private static final NodeReply EMPTY = new NodeReply.Array(List.of());
 
     List<Question> questions() {
         return List.of(
@@ -27,7 +27,7 @@ record SentinelQuery(NodeAddress sentinel, String name) {
 
     /** What it says of the master; empty if it does not watch it, or does not answer. */
     static Optional<MasterReport> master(List<NodeReply> replies, String name) {
-        Map<String, String> fields = replies.get(1) instanceof NodeReply.Sequence
+        Map<String, String> fields = replies.get(1) instanceof NodeReply.Array
                 ? SentinelReplyParser.masters(replies.get(1)).getOrDefault(name, Map.of())
                 : Map.of();
         return fields.isEmpty()
@@ -36,6 +36,6 @@ record SentinelQuery(NodeAddress sentinel, String name) {
     }
 
     private static NodeReply listed(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence ? reply : EMPTY;
+        return reply instanceof NodeReply.Array ? reply : EMPTY;
     }
 }

@@ -37,7 +37,7 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         do {
             deadline.retry(Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
             master = report(io);
-        } while (master.usableSentinels() <= step.others() || master.heirs().size() < step.replicas());
+        } while (master.usableSentinels() <= step.others() || master.promotableReplicas().size() < step.replicas());
     }
 
     private MasterReport report(StepIo io) {

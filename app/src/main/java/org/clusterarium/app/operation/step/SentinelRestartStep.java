@@ -76,7 +76,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
 
     private boolean hasFoundOthers(List<NodeReply> replies) {
         return SentinelQuery.master(replies, step.name())
-                .filter(master -> master.usableSentinels() > step.others() && master.heirs().size() >= step.replicas())
+                .filter(master -> master.usableSentinels() > step.others() && master.promotableReplicas().size() >= step.replicas())
                 .isPresent();
     }
 }

@@ -44,7 +44,7 @@ public final class StepIo {
     private static final long REPLY_TIMEOUT_MILLIS = 2_000;
 
     /** A step that has run for so long tells the user what it waits for. */
-    private static final long USUAL_SECONDS = 3;
+    private static final long AWAITED_AFTER_SECONDS = 3;
 
     /** Commands under way at a time, fewer than the gateway holds. */
     private static final int PIPELINE = 500;
@@ -360,6 +360,6 @@ public final class StepIo {
     }
 
     Optional<Reason> awaited() {
-        return progress.awaited.or(() -> complaint.filter(any -> elapsed().toSeconds() >= USUAL_SECONDS));
+        return progress.awaited.or(() -> complaint.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS));
     }
 }

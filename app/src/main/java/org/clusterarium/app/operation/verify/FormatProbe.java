@@ -105,7 +105,7 @@ public final class FormatProbe {
 
     private static Optional<Reason> judge(NodeReply restored, NodeReply deleted) {
         if (restored.isOk()) {
-            boolean isMissing = deleted instanceof NodeReply.Whole keys && keys.value() == 0;
+            boolean isMissing = deleted instanceof NodeReply.Int keys && keys.value() == 0;
             return isMissing ? Optional.of(Reason.of(PlanObstacle.PROBE_DROPPED)) : Optional.empty();
         }
         return Optional.of(Reason.said(restored))

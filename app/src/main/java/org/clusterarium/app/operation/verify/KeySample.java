@@ -44,7 +44,7 @@ record KeySample(List<Key> keys) {
                         .toList());
         List<Key> keys = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            long ttl = replies.get(2 * i + 1) instanceof NodeReply.Whole millis ? millis.value() : 0;
+            long ttl = replies.get(2 * i + 1) instanceof NodeReply.Int millis ? millis.value() : 0;
             if (ttl == -1 || ttl >= MIN_TTL_MILLIS) {
                 OptionalLong deadline =
                         ttl == -1 ? OptionalLong.empty() : OptionalLong.of(asked + TimeUnit.MILLISECONDS.toNanos(ttl));

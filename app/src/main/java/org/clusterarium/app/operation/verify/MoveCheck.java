@@ -243,7 +243,7 @@ public final class MoveCheck {
         for (int database = 0; database < databases; database++) {
             List<NodeReply> replies = reader.require(reader.routes().addressOf(node), database, questions);
             for (int i = 0; i < numbers.length; i++) {
-                if (replies.get(i) instanceof NodeReply.Whole keys && keys.value() > 0) {
+                if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
                     found.put(new SlotPlace(numbers[i], database), keys.value());
                 }
             }

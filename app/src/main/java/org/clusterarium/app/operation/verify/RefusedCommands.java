@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class RefusedCommands {
     private static final String COUNTER = "unexpected_error_replies";
-    private static final NodeReply SILENCE = new NodeReply.Nothing();
+    private static final NodeReply SILENCE = new NodeReply.Nil();
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(2);

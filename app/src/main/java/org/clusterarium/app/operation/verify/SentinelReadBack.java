@@ -62,7 +62,7 @@ final class SentinelReadBack {
     private Optional<Map<String, NodeReply>> master(NodeAddress sentinel, String name) {
         return reader.require(sentinel, NodeCommand.of("SENTINEL", "MASTERS")).items().stream()
                 .map(NodeReply::fields)
-                .filter(fields -> fields.getOrDefault("name", new NodeReply.Nothing())
+                .filter(fields -> fields.getOrDefault("name", new NodeReply.Nil())
                         .exact()
                         .equals(name))
                 .findFirst();

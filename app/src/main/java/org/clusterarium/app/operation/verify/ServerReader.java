@@ -105,7 +105,7 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
 
     /** @throws NoAnswer if the node does not describe itself */
     ClusterNode itself(NodeId node) {
-        return view(node).myself().orElseThrow(() -> new NoAnswer(routes.addressOf(node), new NodeReply.Nothing()));
+        return view(node).myself().orElseThrow(() -> new NoAnswer(routes.addressOf(node), new NodeReply.Nil()));
     }
 
     /** The result of a check. It is unverified if a server does not answer, or answers nonsense. */

@@ -42,7 +42,7 @@ final class KeyScan {
     /** Blocks. Fails if a master does not answer, when the others are done. */
     void of(List<NodeAddress> masters) {
         for (NodeAddress master : masters) {
-            all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Whole keys ? keys.value() : 0;
+            all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
         }
         CompletableFuture.allOf(masters.stream()
                         .map(master -> CompletableFuture.runAsync(() -> walk(master), Thread::startVirtualThread))
@@ -83,7 +83,7 @@ final class KeyScan {
             List<NodeReply> about = replies.subList(i * each, (i + 1) * each);
             // without an answer to TYPE and PTTL, the key would seem to never expire
             boolean isTold = about.get(0).isOk() && about.get(1).isOk();
-            tell(keys.get(i), master, isTold ? KeyQuestions.facts(about, new NodeReply.Nothing()) : Optional.empty());
+            tell(keys.get(i), master, isTold ? KeyQuestions.facts(about, new NodeReply.Nil()) : Optional.empty());
         }
     }
 
@@ -98,7 +98,7 @@ final class KeyScan {
     }
 
     private static NodeReply required(NodeAddress master, NodeReply reply) {
-        if (!(reply instanceof NodeReply.Sequence)) {
+        if (!(reply instanceof NodeReply.Array)) {
             throw new KeyRefusedException(KeyProblem.REFUSED, master.hostAndPort() + ": " + reply.complaint());
         }
         return reply;
@@ -126,7 +126,7 @@ final class KeyScan {
     /** Servers may name a key twice. */
     private synchronized void tell(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
         if (found.size() < search.most() && found.add(key)) {
-            listener.found(new KeySearch.Found(key, master, facts));
+            listener.found(new KeySearch.Match(key, master, facts));
         }
     }
 

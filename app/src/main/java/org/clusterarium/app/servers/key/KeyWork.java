@@ -35,7 +35,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Asks the master of each key. Follows the key if its slot moves meanwhile. */
 public final class KeyWork implements KeyService {
     private static final NodeCommand ASKING = NodeCommand.of("ASKING");
-    private static final int MOST_TURNS = 4;
+    private static final int MAX_TURNS = 4;
 
     private final ClusterGateway gateway;
     private final Supplier<ClusterTopology> topology;
@@ -65,7 +65,7 @@ public final class KeyWork implements KeyService {
             NodeReply size = KeyQuestions.size(key, KeyType.named(type.name().orElse("")))
                     .map(question ->
                             ask(answer.node(), key, List.of(question)).replies().getFirst())
-                    .orElse(new NodeReply.Nothing());
+                    .orElse(new NodeReply.Nil());
             return new KeyDetails(
                     key,
                     hasSlots() ? OptionalInt.of(key.slot()) : OptionalInt.empty(),
@@ -100,7 +100,7 @@ public final class KeyWork implements KeyService {
             long length = KeyQuestions.length(details.key(), type, name)
                     .map(asked -> KeyQuestions.whole(ask(details, asked)))
                     .orElseGet(() -> type == KeyType.LIST ? facts.bytes() / Math.max(1, facts.size()) : 0L);
-            if (length > KeyQuestions.MOST_BYTES) {
+            if (length > KeyQuestions.MAX_BYTES) {
                 throw new KeyRefusedException(KeyProblem.TOO_LARGE_TO_READ);
             }
             return KeyQuestions.value(type, name, ask(details, question))
@@ -139,7 +139,7 @@ public final class KeyWork implements KeyService {
                 .toList();
         List<NodeReply> replies = send(state.node(), key, commands);
         replies.forEach(KeyWork::required);
-        if (!(replies.getLast() instanceof NodeReply.Sequence results)) {
+        if (!(replies.getLast() instanceof NodeReply.Array results)) {
             throw new KeyRefusedException(KeyProblem.CHANGED_MEANWHILE);
         }
         return edit.done(state.replies(), results.items());
@@ -189,12 +189,12 @@ public final class KeyWork implements KeyService {
         boolean isAsking = false;
         for (int turn = 1; ; turn++) {
             List<NodeReply> replies = isAsking ? askAnyway(node, key, questions) : send(node, key, questions);
-            Optional<NodeReply.Failure> redirection = replies.stream()
-                    .filter(reply -> reply instanceof NodeReply.Failure failure
+            Optional<NodeReply.Error> redirection = replies.stream()
+                    .filter(reply -> reply instanceof NodeReply.Error failure
                             && (failure.code().equals("MOVED") || failure.code().equals("ASK")))
-                    .map(NodeReply.Failure.class::cast)
+                    .map(NodeReply.Error.class::cast)
                     .findFirst();
-            if (redirection.isEmpty() || turn == MOST_TURNS) {
+            if (redirection.isEmpty() || turn == MAX_TURNS) {
                 return new Answer(node, replies);
             }
             isAsking = redirection.get().code().equals("ASK");

@@ -24,10 +24,10 @@ import org.msgpack.jackson.dataformat.MessagePackFactory;
 /** Makes values readable that programs have packed or serialised. Creates none of their objects, and unpacks a limited number of bytes. */
 final class ValueDecoder {
     /** A small packed value can unpack to gigabytes. */
-    static final int MOST_UNPACKED = 1 << 20;
+    static final int MAX_UNPACKED = 1 << 20;
 
-    private static final int MOST_BINARY = 1 << 10;
-    private static final int MOST_LAYERS = 3;
+    private static final int MAX_BINARY = 1 << 10;
+    private static final int MAX_LAYERS = 3;
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
     private final ObjectMapper json = new ObjectMapper();
@@ -37,14 +37,14 @@ final class ValueDecoder {
         List<Form> forms = new ArrayList<>();
         byte[] bytes = stored;
         boolean isAll = isWhole;
-        while (forms.size() < MOST_LAYERS && startsWith(bytes, GZIP)) {
+        while (forms.size() < MAX_LAYERS && startsWith(bytes, GZIP)) {
             Optional<byte[]> unpacked = unpacked(bytes);
             if (unpacked.isEmpty()) {
                 break;
             }
             forms.add(Form.GZIP);
             bytes = unpacked.get();
-            isAll &= bytes.length < MOST_UNPACKED;
+            isAll &= bytes.length < MAX_UNPACKED;
         }
         return read(bytes, isAll, forms, new NodeReply.Text(stored));
     }
@@ -64,7 +64,7 @@ final class ValueDecoder {
             return new Value(forms, PlainText.lines(tree.get().toString()), stored, isAll);
         }
         forms.add(Form.BINARY);
-        byte[] shown = Arrays.copyOf(bytes, Math.min(bytes.length, MOST_BINARY));
+        byte[] shown = Arrays.copyOf(bytes, Math.min(bytes.length, MAX_BINARY));
         return new Value(forms, KeyName.exact(shown), stored, isAll && shown.length == bytes.length);
     }
 
@@ -77,8 +77,8 @@ final class ValueDecoder {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
             byte[] part = new byte[1 << 13];
-            for (int read = in.read(part); read > 0 && all.size() < MOST_UNPACKED; read = in.read(part)) {
-                all.write(part, 0, Math.min(read, MOST_UNPACKED - all.size()));
+            for (int read = in.read(part); read > 0 && all.size() < MAX_UNPACKED; read = in.read(part)) {
+                all.write(part, 0, Math.min(read, MAX_UNPACKED - all.size()));
             }
         } catch (IOException damagedOrCut) {
             return all.size() == 0 ? Optional.empty() : Optional.of(all.toByteArray());

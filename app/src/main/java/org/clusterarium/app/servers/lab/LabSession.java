@@ -86,7 +86,7 @@ public final class LabSession implements AutoCloseable {
         this.cluster = new ClusterSession(
                 new ClusterSession.Identity(
                         name, DeploymentKind.EMBEDDED_LAB, Optional.of(new Faults()), lab.timeline(), log),
-                gateway.watcher(),
+                gateway.forPolling(),
                 new PollPlan(
                         lab::seeds,
                         PollRhythm.LAB,

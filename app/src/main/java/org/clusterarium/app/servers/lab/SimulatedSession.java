@@ -43,11 +43,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     /** While time stands, callers wait a little longer. */
     private static final long REST_NANOS = 10_000_000;
     /** After a pause of the whole machine the simulation goes on from where it was. */
-    private static final long MOST_NANOS = 250_000_000;
+    private static final long MAX_NANOS = 250_000_000;
     /** The most nodes for which a second run is kept ready. It would take too much memory in larger clusters, so other futures begin later there. */
-    private static final int MOST_TWICE = 300;
+    private static final int MAX_NODES_FOR_TWO_RUNS = 300;
     /** The most nodes for which a third run is kept ready. */
-    private static final int MOST_THRICE = 100;
+    private static final int MAX_NODES_FOR_THREE_RUNS = 100;
     /** Until so long after a fault, a run that waits there is near enough. */
     private static final long NEAR_MICROS = 25_000_000;
     /** A future that opens paused is shown while so much of its past is still simulated: about a second of work for 60 nodes. */
@@ -101,7 +101,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     public SimulatedSession turnOff(
             VirtualLab.Options options, SessionWork.Maker worker, double speed, IntConsumer progress) {
         long sinceMicros = options.origin().orElseThrow().atMicros() - VirtualClock.START_MICROS;
-        long restMicros = speed > 0 || formed.join().lab().nodes().size() > MOST_THRICE ? 0 : SHOWN_AHEAD_MICROS;
+        long restMicros = speed > 0 || formed.join().lab().nodes().size() > MAX_NODES_FOR_THREE_RUNS ? 0 : SHOWN_AHEAD_MICROS;
         turning.incrementAndGet();
         SimulatedSession future = start(
                 clock -> VirtualLab.ahead(
@@ -126,8 +126,8 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
             long shown = Math.min(micros, lab.nowMicros());
             boolean isSettled = turning.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
             // while a large cluster runs, a second run would take the processor that the window needs
-            if (isSettled && lab.nodes().size() <= (pace.speed() > 0 ? MOST_THRICE : MOST_TWICE)) {
-                OptionalLong fault = lab.nodes().size() > MOST_THRICE ? OptionalLong.empty() : lastFault(lab, shown);
+            if (isSettled && lab.nodes().size() <= (pace.speed() > 0 ? MAX_NODES_FOR_THREE_RUNS : MAX_NODES_FOR_TWO_RUNS)) {
+                OptionalLong fault = lab.nodes().size() > MAX_NODES_FOR_THREE_RUNS ? OptionalLong.empty() : lastFault(lab, shown);
                 standby.stayAt(shown - VirtualClock.START_MICROS, fault);
             }
         }
@@ -201,7 +201,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 work.run();
             }
             long now = System.nanoTime();
-            pace.letGoBy(lab, Math.min(MOST_NANOS, now - last));
+            pace.letGoBy(lab, Math.min(MAX_NANOS, now - last));
             last = now;
             if (lab.latest().timeMicros() > seen.timeMicros()) {
                 seen = lab.latest();
@@ -231,16 +231,16 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     /**
      * The ways to the nodes of a simulated lab, which ask for no password; other servers do not exist there.
      *
-     * @param watcher for questions that change nothing
+     * @param forPolling for questions that change nothing
      */
-    record SimulatedGateway(ClusterGateway nodes, ClusterGateway watcher) implements WorkGateway {
+    record SimulatedGateway(ClusterGateway nodes, ClusterGateway forPolling) implements WorkGateway {
         @Override
         public ConnectionMode mode() {
             return nodes.mode();
         }
 
         @Override
-        public ClusterGateway carryingOut() {
+        public ClusterGateway forSteps() {
             return nodes;
         }
 

@@ -19,7 +19,7 @@ import org.clusterarium.simulator.twin.Twin;
 /** Copies a cluster, or masters with replicas and their Sentinels, into a scenario: nodes, settings, writes per second, and how long messages travel. */
 public final class TwinMaker {
     private static final int FEWEST_WRITES = 100;
-    private static final int MOST_WRITES = 100_000;
+    private static final int MAX_WRITES = 100_000;
     private static final int FEWEST_SAMPLES = 10;
     private static final long LONGEST_MICROS = 1_000_000;
 
@@ -85,6 +85,6 @@ public final class TwinMaker {
                 .mapToDouble(NodeStatus::opsPerSecond)
                 .filter(known -> !Double.isNaN(known))
                 .sum();
-        return (int) Math.clamp(Math.round(commands), FEWEST_WRITES, MOST_WRITES);
+        return (int) Math.clamp(Math.round(commands), FEWEST_WRITES, MAX_WRITES);
     }
 }

@@ -96,7 +96,7 @@ public final class ConnectionTester {
     }
 
     private ConnectReport report() {
-        List<NodeObservation> direct = new Survey(gateway.watcher(), settings.addressMap()).of(settings.seeds());
+        List<NodeObservation> direct = new Survey(gateway.forPolling(), settings.addressMap()).of(settings.seeds());
         refused = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
                 .toList();
@@ -106,7 +106,7 @@ public final class ConnectionTester {
         List<NodeAddress> watched = reachable(watching);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
-                : NodeObservation.inGroups(new Survey(gateway.watcher(), settings.addressMap()).of(watched), watching);
+                : NodeObservation.inGroups(new Survey(gateway.forPolling(), settings.addressMap()).of(watched), watching);
         List<SeedAnswer> seeds = settings.seeds().stream()
                 .map(seed -> ofSentinel(seed, watching, answers).orElseGet(() -> seed(seed, answers)))
                 .toList();
@@ -120,7 +120,7 @@ public final class ConnectionTester {
                         .allMatch(view ->
                                 view.nodes().size() == 1 && view.assignedSlots().isEmpty());
         NodeLocations found = NodeLocations.of(answers);
-        AddressGuess guess = new AddressGuess(gateway.watcher(), settings.seeds());
+        AddressGuess guess = new AddressGuess(gateway.forPolling(), settings.seeds());
         // otherwise a member that does not answer is dead, and servers beside the seeds must not get the password
         List<NodeRoute> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
         return new ConnectReport(shape, seeds, ways, denied, uncreated);
@@ -195,7 +195,7 @@ public final class ConnectionTester {
 
     /** It answers, but not as a data node does. */
     private Trouble whatElse(NodeAddress seed) {
-        NodeReply info = gateway.watcher().ask(seed, NodeCommand.of("INFO"));
+        NodeReply info = gateway.forPolling().ask(seed, NodeCommand.of("INFO"));
         // redis_mode, or server_mode of Valkey 9
         if (info.text().orElse("").contains("_mode:sentinel")) {
             SentinelReports told = sentinels.of(List.of(seed), SentinelReports.EMPTY);
@@ -203,7 +203,7 @@ public final class ConnectionTester {
                     .orElseGet(
                             () -> new Trouble(seed, TroubleKind.SENTINEL, told.describeMasters(), WallClock.micros()));
         }
-        String detail = info instanceof NodeReply.Failure failure ? failure.message() : "";
+        String detail = info instanceof NodeReply.Error failure ? failure.message() : "";
         TroubleKind told = TroubleKind.ofError(detail);
         TroubleKind kind = told == TroubleKind.OTHER && !troubles.denied().isEmpty() ? TroubleKind.NO_PERMISSION : told;
         return new Trouble(seed, kind, detail, WallClock.micros());

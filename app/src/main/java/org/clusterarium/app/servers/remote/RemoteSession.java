@@ -133,7 +133,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 this::refresh);
         this.cluster = new ClusterSession(
                 new ClusterSession.Identity(settings.name(), DeploymentKind.REMOTE, Optional.empty(), timeline),
-                gateway.watcher(),
+                gateway.forPolling(),
                 new PollPlan(
                         () -> servers(seeds),
                         PollRhythm.REMOTE,
@@ -251,7 +251,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return latest().topology().nodes().stream()
                 .collect(Collectors.toMap(
                         ClusterNode::id,
-                        node -> gateway.watcher().own(routes().reachable(node.id(), node.address())).answered()));
+                        node -> gateway.forPolling().own(routes().reachable(node.id(), node.address())).answered()));
     }
 
     /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */
@@ -483,7 +483,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         if (member.isPresent() && askedPermissions.compareAndSet(false, true)) {
             NodeAddress address =
                     assembler.known().reachable(member.get().id(), member.get().address());
-            new PermissionCheck(gateway.watcher(), address).missing().whenComplete((found, failure) -> {
+            new PermissionCheck(gateway.forPolling(), address).missing().whenComplete((found, failure) -> {
                 if (found != null) {
                     missing = found;
                 }

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeId;
  * server there may belong to others: it gets the password only as one that a single server lists.
  */
 public final class AddressGuess {
-    private static final int MOST_TRIES = 64;
+    private static final int MAX_TRIES = 64;
     private static final int LARGEST_PORT = 65_535;
 
     private final ClusterGateway gateway;
@@ -49,7 +49,7 @@ public final class AddressGuess {
         }
         List<NodeAddress> tried = candidates(members, found, sought).stream()
                 .filter(candidate -> !found.containsValue(candidate))
-                .limit(MOST_TRIES)
+                .limit(MAX_TRIES)
                 .toList();
         gateway.guessed(tried, true);
         Map<NodeId, NodeAddress> guessed = new LinkedHashMap<>();

@@ -46,19 +46,19 @@ final class HotKeyFinder {
     }
 
     /** The way that costs the servers least, of those that all of them know. */
-    HotKeys.Way way() {
+    HotKeys.Method way() {
         Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
                 .filter(replies -> replies.getFirst().answered())
                 .toList();
         if (answers.stream().allMatch(replies -> replies.getFirst().isOk())) {
-            return HotKeys.Way.HOTKEYS;
+            return HotKeys.Method.HOTKEYS;
         }
         boolean isFrequencyKnown = answers.stream()
                 .allMatch(replies -> InfoReply.of(replies.getLast())
                         .text("maxmemory_policy")
                         .filter(policy -> policy.contains("lfu"))
                         .isPresent());
-        return isFrequencyKnown ? HotKeys.Way.FREQUENCY : HotKeys.Way.MONITOR;
+        return isFrequencyKnown ? HotKeys.Method.FREQUENCY : HotKeys.Method.MONITOR;
     }
 
     HotKeys find(HotKeySearch search) {
@@ -79,14 +79,14 @@ final class HotKeyFinder {
                 "CPU",
                 "NET",
                 "COUNT",
-                HotKeys.MOST,
+                HotKeys.MAX,
                 // ends by itself if this program does not end it
                 "DURATION",
                 search.most().toSeconds() + 1));
         Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
         // where another user has begun before, the answer is what was counted since then
-        replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Failure no && !no.forbidsCommand());
+        replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Error no && !no.forbidsCommand());
         Set<NodeAddress> begun = questions.useful(start, replies).keySet();
         waitFor(search);
         List<NodeAddress> counting = new ArrayList<>(nodes);
@@ -122,14 +122,14 @@ final class HotKeyFinder {
 
     private static long reads(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
         InfoReply stats = InfoReply.of(
-                replies.getOrDefault(node, List.of(new NodeReply.Nothing())).getFirst());
+                replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
         return stats.number("keyspace_hits").orElse(0)
                 + stats.number("keyspace_misses").orElse(0);
     }
 
     private static WireTraffic wire(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
         return WireTraffic.of(
-                replies.getOrDefault(node, List.of(new NodeReply.Nothing())).getFirst());
+                replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
     }
 
     /** Until the search is stopped, at most so long. */
@@ -142,7 +142,7 @@ final class HotKeyFinder {
 
     private List<HotKey> rated(HotKeySearch search) {
         return onEach(NodeCommand.of("SCAN"), node -> {
-            FrequencyScan scan = new FrequencyScan(gateway.watcher(), node);
+            FrequencyScan scan = new FrequencyScan(gateway.forPolling(), node);
             NodeReply reply = scan.run(search.isStopped());
             return new Part(reply, scan.keys());
         });
@@ -210,7 +210,7 @@ final class HotKeyFinder {
             do {
                 long began = System.nanoTime();
                 answer = gateway.ask(node, NodeCommand.of("SCAN", cursor, "COUNT", AT_ONCE));
-                if (!(answer instanceof NodeReply.Sequence page && page.items().size() == 2)) {
+                if (!(answer instanceof NodeReply.Array page && page.items().size() == 2)) {
                     return answer;
                 }
                 cursor = page.items().getFirst().name().orElse("0");
@@ -228,9 +228,9 @@ final class HotKeyFinder {
                     gateway.sendAll(node, questions).toCompletableFuture().join();
             for (int i = 0; i < frequencies.size(); i++) {
                 // keys that are gone meanwhile have none
-                if (frequencies.get(i) instanceof NodeReply.Whole frequency) {
+                if (frequencies.get(i) instanceof NodeReply.Int frequency) {
                     most.add(HotKey.of(node, questions.get(i).text(2), frequency.value()));
-                    if (most.size() > HotKeys.MOST) {
+                    if (most.size() > HotKeys.MAX) {
                         most.remove();
                     }
                 }

@@ -303,7 +303,7 @@ public final class Inspector {
         if (ReportedVersion.named(server.info().version()).filter(version -> version.isAtLeast(7, 0)).isPresent()) {
             String[] words = Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
             List<NodeReply> replies = questions.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
-            if (replies.stream().noneMatch(reply -> reply instanceof NodeReply.Failure error && !error.forbidsCommand())) {
+            if (replies.stream().noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {
                 return replies;
             }
         }
@@ -354,7 +354,7 @@ public final class Inspector {
             if (told.isEmpty()) {
                 return Optional.empty();
             }
-            told.get().forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MOST_PER_SLOT));
+            told.get().forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT));
         }
         return all.isEmpty() ? Optional.empty() : Optional.of(SlotLoad.of(perSlot));
     }

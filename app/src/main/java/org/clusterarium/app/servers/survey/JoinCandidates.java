@@ -82,7 +82,7 @@ public final class JoinCandidates {
             throw new RefusedException(PlanObstacle.HAS_SLOTS, where);
         }
         NodeReply size = reply(address, "DBSIZE");
-        if (!(size instanceof NodeReply.Whole keys)) {
+        if (!(size instanceof NodeReply.Int keys)) {
             throw tellsNothing(where, size);
         }
         if (keys.value() > 0) {
@@ -141,7 +141,7 @@ public final class JoinCandidates {
         if (nodes instanceof NodeReply.Unreachable lost) {
             throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
         }
-        if (nodes instanceof NodeReply.Failure failure && failure.message().contains(NodeReader.CLUSTER_DISABLED)) {
+        if (nodes instanceof NodeReply.Error failure && failure.message().contains(NodeReader.CLUSTER_DISABLED)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER_NODE, where);
         }
         try {
@@ -185,7 +185,7 @@ public final class JoinCandidates {
 
     private Optional<String> configuredHost(NodeAddress address) {
         NodeReply reply = reply(address, "CONFIG", "GET", "cluster-announce-ip");
-        return reply instanceof NodeReply.Sequence pair && pair.items().size() == 2
+        return reply instanceof NodeReply.Array pair && pair.items().size() == 2
                 ? pair.items().get(1).text().filter(host -> !host.isEmpty())
                 : Optional.empty();
     }

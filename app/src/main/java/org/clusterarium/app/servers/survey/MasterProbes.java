@@ -39,7 +39,7 @@ public final class MasterProbes {
     private static final NodeCommand SETSLOT_DOCS = NodeCommand.of("COMMAND", "DOCS", "cluster|setslot");
 
     /** A target that is about to succeed has failed less often. */
-    private static final long LEAST_ATTEMPTS = 3;
+    private static final long MIN_ATTEMPTS = 3;
 
     /** A blocked client whose last command is none of those that wait for data or for replicas. Modules let clients wait for their threads. */
     static final Pattern PAUSED = Pattern.compile(
@@ -94,7 +94,7 @@ public final class MasterProbes {
         long arriving = master.openSlots().stream()
                 .filter(open -> !owned.contains(open.slot()))
                 .map(open -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", open.slot()))
-                .mapToLong(count -> gateway.ask(address, count) instanceof NodeReply.Whole keys ? keys.value() : 0)
+                .mapToLong(count -> gateway.ask(address, count) instanceof NodeReply.Int keys ? keys.value() : 0)
                 .sum();
         long after = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
         return shown.isEmpty() || isAtWork(gateway, address)
@@ -140,7 +140,7 @@ public final class MasterProbes {
     }
 
     private static String field(Map<String, NodeReply> entry, String name) {
-        return entry.getOrDefault(name, new NodeReply.Nothing()).name().orElse("");
+        return entry.getOrDefault(name, new NodeReply.Nil()).name().orElse("");
     }
 
     private static boolean isRecent(String seconds) {
@@ -159,14 +159,14 @@ public final class MasterProbes {
                         .exceptionally(refused -> NodeReply.Text.of(""))
                         .toCompletableFuture()
                         .join()
-                instanceof NodeReply.Nothing;
+                instanceof NodeReply.Nil;
     }
 
     /** The slot migration that this target repeats without end ({@link KnownDefect#IMPORT_REPEATED}). */
     static Optional<RepeatedImport> repeatedImport(ClusterGateway gateway, NodeAddress node, ReportedVersion version) {
         return KnownDefect.IMPORT_REPEATED.affects(version)
                 ? ServerTask.list(gateway.ask(node, NodeCommand.of("CLUSTER", "MIGRATION", "STATUS", "ALL"))).stream()
-                        .filter(task -> task.state() == ServerTask.State.RETRYING && task.retries() >= LEAST_ATTEMPTS)
+                        .filter(task -> task.state() == ServerTask.State.RETRYING && task.retries() >= MIN_ATTEMPTS)
                         .map(task -> new RepeatedImport(task.name(), task.slots(), task.retries(), task.message()))
                         .findFirst()
                 : Optional.empty();
@@ -181,7 +181,7 @@ public final class MasterProbes {
     }
 
     private static boolean namesTimeout(NodeReply reply) {
-        return reply instanceof NodeReply.Sequence several
+        return reply instanceof NodeReply.Array several
                 ? several.items().stream().anyMatch(MasterProbes::namesTimeout)
                 : reply.text().filter("TIMEOUT"::equals).isPresent();
     }
@@ -189,9 +189,9 @@ public final class MasterProbes {
     /** The sub-commands of CLUSTER by which a server moves slots itself: MIGRATION (Redis 8.4 and later), MIGRATESLOTS (Valkey 9 and later). */
     public static Set<String> slotMoveCommands(NodeReply reply) {
         Set<String> known = new TreeSet<>();
-        if (reply instanceof NodeReply.Sequence entries && entries.items().size() == SLOT_MOVES.size()) {
+        if (reply instanceof NodeReply.Array entries && entries.items().size() == SLOT_MOVES.size()) {
             for (int i = 0; i < SLOT_MOVES.size(); i++) {
-                if (entries.items().get(i) instanceof NodeReply.Sequence) {
+                if (entries.items().get(i) instanceof NodeReply.Array) {
                     known.add(SLOT_MOVES.get(i));
                 }
             }

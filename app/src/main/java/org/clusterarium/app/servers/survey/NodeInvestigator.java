@@ -36,14 +36,14 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Asks the nodes for slow commands, clients, latency, configuration and hot keys. Blocks. */
 public final class NodeInvestigator implements Investigator {
     /** Servers need up to 5 µs to describe a client. */
-    public static final int MOST_CLIENTS = 1_500;
+    public static final int MAX_CLIENTS = 1_500;
 
     private static final NodeCommand SLOW_LOG = NodeCommand.of("SLOWLOG", "GET", "1000");
     private static final NodeCommand THRESHOLD = NodeCommand.of("CONFIG", "GET", "slowlog-log-slower-than");
     private static final NodeCommand CLIENTS = NodeCommand.of("INFO", "clients");
     private static final long BETWEEN_SAMPLES_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Ways ways;
+    private final Access ways;
     private final List<NodeAddress> nodes;
     private final Map<NodeAddress, Participation.Refusal> refusals = new LinkedHashMap<>();
     private final Map<NodeAddress, Long> crowded = new LinkedHashMap<>();
@@ -54,10 +54,10 @@ public final class NodeInvestigator implements Investigator {
      *
      * @param secrets tell who the user is
      */
-    public record Ways(WorkGateway gateway, SecretSupplier secrets) {}
+    public record Access(WorkGateway gateway, SecretSupplier secrets) {}
 
     /** @param nodes by their reachable addresses */
-    public NodeInvestigator(Ways ways, Collection<NodeAddress> nodes) {
+    public NodeInvestigator(Access ways, Collection<NodeAddress> nodes) {
         this.ways = ways;
         this.nodes = List.copyOf(nodes);
     }
@@ -91,7 +91,7 @@ public final class NodeInvestigator implements Investigator {
         }
         NodeAddress server = log.entries().getFirst().node();
         NodeCommand question = KeyPlaces.question(commands);
-        NodeReply reply = ways.gateway().watcher().ask(server, question);
+        NodeReply reply = ways.gateway().forPolling().ask(server, question);
         if (!reply.isOk()) {
             refused(server, question, reply);
         }
@@ -115,13 +115,13 @@ public final class NodeInvestigator implements Investigator {
         return new ClientList(clients);
     }
 
-    /** Nodes with more than {@link #MOST_CLIENTS}, and how many they have. */
+    /** Nodes with more than {@link #MAX_CLIENTS}, and how many they have. */
     private Map<NodeAddress, Long> crowds() {
         Map<NodeAddress, Long> crowds = new LinkedHashMap<>();
         ask(nodes, List.of(CLIENTS)).forEach((node, replies) -> {
             long clients =
                     InfoReply.of(replies.getFirst()).number("connected_clients").orElse(0);
-            if (clients > MOST_CLIENTS) {
+            if (clients > MAX_CLIENTS) {
                 crowds.put(node, clients);
             }
         });
@@ -168,18 +168,18 @@ public final class NodeInvestigator implements Investigator {
         Map<NodeAddress, String> refused = new LinkedHashMap<>();
         for (ClientConnection client : clients) {
             NodeReply reply = ways.gateway()
-                    .carryingOut()
+                    .forSteps()
                     .ask(client.node(), NodeCommand.of("CLIENT", "KILL", "ID", client.text("id")));
-            if (reply instanceof NodeReply.Failure refusal) {
+            if (reply instanceof NodeReply.Error refusal) {
                 refused.put(client.node(), refusal.message());
             }
-            closed += reply.equals(new NodeReply.Whole(1)) ? 1 : 0;
+            closed += reply.equals(new NodeReply.Int(1)) ? 1 : 0;
         }
         return new ClosedConnections(closed, refused);
     }
 
     @Override
-    public HotKeys.Way hotKeyWay() {
+    public HotKeys.Method hotKeyWay() {
         return new HotKeyFinder(this, ways.gateway(), nodes).way();
     }
 
@@ -216,12 +216,12 @@ public final class NodeInvestigator implements Investigator {
     }
 
     Map<NodeAddress, List<NodeReply>> replies(Collection<NodeAddress> asked, List<NodeCommand> questions) {
-        return NodeQueries.each(asked, node -> ways.gateway().watcher().sendAll(node, questions));
+        return NodeQueries.each(asked, node -> ways.gateway().forPolling().sendAll(node, questions));
     }
 
     private void refused(NodeAddress node, NodeCommand question, NodeReply reply) {
         Set<String> rights = new TreeSet<>();
-        if (reply instanceof NodeReply.Failure failure && failure.forbidsCommand()) {
+        if (reply instanceof NodeReply.Error failure && failure.forbidsCommand()) {
             rights.add(question.right());
         }
         String user = ways.secrets().secretFor(node).flatMap(NodeSecret::user).orElse("default");

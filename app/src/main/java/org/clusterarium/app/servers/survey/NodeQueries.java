@@ -95,7 +95,7 @@ public final class NodeQueries implements ClusterGateway {
                     return replies;
                 }
                 replies.add(reply);
-                if (reply instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
+                if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
                     return replies;
                 }
             }

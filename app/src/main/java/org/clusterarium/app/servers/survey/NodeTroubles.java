@@ -60,7 +60,7 @@ public final class NodeTroubles implements ExchangeListener {
         NodeAddress node = exchange.node().withoutBus();
         switch (reply) {
             case NodeReply.Unreachable lost -> note(node, lost.kind(), lost.reason());
-            case NodeReply.Failure failure -> failed(node, exchange, failure);
+            case NodeReply.Error failure -> failed(node, exchange, failure);
             default -> answers(node, exchange);
         }
     }
@@ -76,7 +76,7 @@ public final class NodeTroubles implements ExchangeListener {
         }
     }
 
-    private void failed(NodeAddress node, Exchange exchange, NodeReply.Failure failure) {
+    private void failed(NodeAddress node, Exchange exchange, NodeReply.Error failure) {
         TroubleKind kind = TroubleKind.ofError(failure.message());
         switch (kind) {
             case NO_PERMISSION -> {

@@ -25,7 +25,7 @@ public final class OutsideServer {
             WorkGateway gateway, NodeAddress server, Optional<NodeSecret> login) {
         gateway.logIn(server, login);
         try {
-            return databases(gateway.watcher(), server);
+            return databases(gateway.forPolling(), server);
         } catch (RefusedException refused) {
             gateway.logInAsUsual(server);
             throw refused;

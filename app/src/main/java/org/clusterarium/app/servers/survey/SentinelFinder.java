@@ -26,13 +26,13 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public final class SentinelFinder {
     /** Where Sentinels listen unless they are told otherwise. */
-    public static final int USUAL_PORT = 26_379;
+    public static final int DEFAULT_PORT = 26_379;
 
     private static final long HELLO_MILLIS = 3_000;
     /** Servers at which greetings are waited for. */
-    private static final int MOST_HEARD = 2;
+    private static final int MAX_HEARD = 2;
 
-    private static final int MOST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final NodeCommand CLIENTS = NodeCommand.of("CLIENT", "LIST");
     private static final NodeCommand LISTEN = NodeCommand.of("SUBSCRIBE", SentinelChannels.HELLO);
     private static final Pattern SENTINEL =
@@ -56,9 +56,9 @@ public final class SentinelFinder {
         int heard = 0;
         int expected = 0;
         for (NodeAddress server : servers) {
-            NodeReply reply = gateway.watcher()
+            NodeReply reply = gateway.forPolling()
                     .send(server, CLIENTS)
-                    .exceptionally(refused -> new NodeReply.Nothing())
+                    .exceptionally(refused -> new NodeReply.Nil())
                     .toCompletableFuture()
                     .join();
             Map<String, String> connected = hosts(reply.text().orElse(""));
@@ -66,14 +66,14 @@ public final class SentinelFinder {
             expected = Math.max(
                     Math.max(expected, hosts.size()), subscriptions(reply.text().orElse("")));
             // where CLIENT was renamed, Sentinels can still be heard
-            boolean isRenamed = reply instanceof NodeReply.Failure refused
+            boolean isRenamed = reply instanceof NodeReply.Error refused
                     && refused.message().startsWith("ERR unknown command");
             if (!connected.isEmpty() || isRenamed) {
                 listen(server, expected, greeted);
                 heard++;
             }
             // where writes are paused or refused, greetings are too: then they are heard at another server
-            if (heard == MOST_HEARD || heard > 0 && greeted.size() >= expected) {
+            if (heard == MAX_HEARD || heard > 0 && greeted.size() >= expected) {
                 break;
             }
         }
@@ -122,14 +122,14 @@ public final class SentinelFinder {
                     .filter(hello -> hello.id().equals(id))
                     .map(Hello::address)
                     .findFirst()
-                    .orElse(new NodeAddress(host, USUAL_PORT, 0));
+                    .orElse(new NodeAddress(host, DEFAULT_PORT, 0));
             if (address.host().equals(host)) {
                 connected.add(address);
             }
         });
         // every client can call itself a Sentinel, and greet in the name of any address if it may publish
-        gateway.watcher().guessed(greeted, false);
-        gateway.watcher().guessed(connected, false);
+        gateway.forPolling().guessed(greeted, false);
+        gateway.forPolling().guessed(connected, false);
         Set<NodeAddress> found = new LinkedHashSet<>(connected);
         found.addAll(greeted);
         return new ArrayList<>(found);
@@ -141,7 +141,7 @@ public final class SentinelFinder {
     private static Optional<Hello> hello(String message) {
         String[] fields = message.split(",");
         boolean isHello = fields.length >= 8 && fields[1].matches("[1-9][0-9]{0,4}") && fields[2].length() >= 8;
-        return isHello && Integer.parseInt(fields[1]) <= MOST_PORT
+        return isHello && Integer.parseInt(fields[1]) <= MAX_PORT
                 ? Optional.of(new Hello(
                         fields[2].substring(0, 8),
                         new NodeAddress(fields[0], Integer.parseInt(fields[1]), 0),

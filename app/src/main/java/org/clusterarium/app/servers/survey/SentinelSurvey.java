@@ -30,7 +30,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
-    private static final int MOST_SENTINELS = 100;
+    private static final int MAX_SENTINELS = 100;
 
     /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
     private static final long REFUSED_MICROS = TimeUnit.MINUTES.toMicros(5);
@@ -59,7 +59,7 @@ public final class SentinelSurvey {
         this.routes = routes;
         this.login = login;
         this.nowMicros = nowMicros;
-        this.reader = new SentinelReader(gateway.watcher(), nowMicros);
+        this.reader = new SentinelReader(gateway.forPolling(), nowMicros);
     }
 
     /**
@@ -76,9 +76,9 @@ public final class SentinelSurvey {
         before.all().forEach(one -> next.put(one.address().hostAndPort(), one.address()));
         first.forEach(address -> next.putIfAbsent(address.hostAndPort(), address));
         Map<String, Optional<NodeId>> told = new LinkedHashMap<>();
-        while (!next.isEmpty() && reports.size() < MOST_SENTINELS) {
+        while (!next.isEmpty() && reports.size() < MAX_SENTINELS) {
             List<NodeAddress> asked = next.values().stream()
-                    .limit(MOST_SENTINELS - reports.size())
+                    .limit(MAX_SENTINELS - reports.size())
                     .toList();
             next.clear();
             NodeQueries.each(asked, this::read).forEach((address, answer) -> {
@@ -127,7 +127,7 @@ public final class SentinelSurvey {
     public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
         Map<NodeAddress, Integer> connected = NodeQueries.each(
                 servers,
-                server -> gateway.watcher()
+                server -> gateway.forPolling()
                         .send(server, SentinelTrials.SUBSCRIBERS)
                         .thenApply(clients ->
                                 SentinelFinder.subscriptions(clients.text().orElse("")))
@@ -170,7 +170,7 @@ public final class SentinelSurvey {
         NodeAddress way = routes.get().reachable(address).withoutBus();
         return ask(way).thenCompose(replies -> reader.report(address, way, replies))
                 .thenApply(found -> {
-                    found.ifPresent(report -> gateway.watcher().heard(way, SentinelViews.known(report), Set.of()));
+                    found.ifPresent(report -> gateway.forPolling().heard(way, SentinelViews.known(report), Set.of()));
                     return found;
                 })
                 .exceptionally(nonsense -> Optional.empty());
@@ -180,19 +180,19 @@ public final class SentinelSurvey {
     private CompletionStage<List<NodeReply>> ask(NodeAddress way) {
         Long since = refused.get(way.hostAndPort());
         if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {
-            return CompletableFuture.completedStage(List.of(new NodeReply.Nothing()));
+            return CompletableFuture.completedStage(List.of(new NodeReply.Nil()));
         }
         if (known.add(way.hostAndPort())) {
             gateway.logIn(way, Optional.empty());
         }
-        return gateway.watcher()
+        return gateway.forPolling()
                 .sendAll(way, SentinelReader.QUESTIONS)
                 .thenCompose(replies -> {
                     boolean wantsLogin = kind(replies) == TroubleKind.PASSWORD_NEEDED;
                     return wantsLogin ? askWithLogin(way) : CompletableFuture.completedFuture(replies);
                 })
                 .thenApply(replies -> {
-                    if (replies.getFirst() instanceof NodeReply.Sequence) {
+                    if (replies.getFirst() instanceof NodeReply.Array) {
                         proven.add(way.hostAndPort());
                     } else if (!proven.contains(way.hostAndPort())) {
                         // it may be a server that did not answer, or whose login is wrong
@@ -209,7 +209,7 @@ public final class SentinelSurvey {
         } else {
             gateway.logInAsUsual(way);
         }
-        return gateway.watcher().sendAll(way, SentinelReader.QUESTIONS).thenApply(replies -> {
+        return gateway.forPolling().sendAll(way, SentinelReader.QUESTIONS).thenApply(replies -> {
             if (kind(replies) == TroubleKind.WRONG_PASSWORD) {
                 refused.put(way.hostAndPort(), nowMicros.getAsLong());
             }
@@ -218,7 +218,7 @@ public final class SentinelSurvey {
     }
 
     private static TroubleKind kind(List<NodeReply> replies) {
-        return replies.getFirst() instanceof NodeReply.Failure error
+        return replies.getFirst() instanceof NodeReply.Error error
                 ? TroubleKind.ofError(error.message())
                 : TroubleKind.OTHER;
     }

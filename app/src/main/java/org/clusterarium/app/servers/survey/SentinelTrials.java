@@ -65,9 +65,9 @@ public final class SentinelTrials {
 
     private static Set<String> missing(NodeReply commands) {
         Set<String> missing = new TreeSet<>();
-        if (commands instanceof NodeReply.Sequence known && known.items().size() == NEEDED.size()) {
+        if (commands instanceof NodeReply.Array known && known.items().size() == NEEDED.size()) {
             for (int i = 0; i < NEEDED.size(); i++) {
-                if (known.items().get(i) instanceof NodeReply.Nothing) {
+                if (known.items().get(i) instanceof NodeReply.Nil) {
                     missing.add(NEEDED.get(i));
                 }
             }

@@ -41,7 +41,7 @@ final class SlotMeasurement {
     private static final int STANDS_OUT = 10;
 
     /** The most keys of a slot that are sampled; observing permits no more. */
-    private static final long MOST_KEYS_LOOKED_AT = 1_000;
+    private static final long MAX_SAMPLED_KEYS = 1_000;
 
     private final NodeQueries questions;
     private final NodeAddress node;
@@ -93,7 +93,7 @@ final class SlotMeasurement {
     private WireTraffic wire() {
         return WireTraffic.of(questions.ask(node, List.of(WireTraffic.QUESTION)).stream()
                 .findFirst()
-                .orElseGet(NodeReply.Nothing::new));
+                .orElseGet(NodeReply.Nil::new));
     }
 
     /** What the server keeps account of; empty if it does not know the command or may not be asked. */
@@ -134,7 +134,7 @@ final class SlotMeasurement {
                             .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", slot))
                             .toList());
             for (int i = 0; i < order.size(); i++) {
-                if (i >= replies.size() || !(replies.get(i) instanceof NodeReply.Whole count)) {
+                if (i >= replies.size() || !(replies.get(i) instanceof NodeReply.Int count)) {
                     return Optional.empty();
                 }
                 counts.merge(order.get(i), count.value(), Long::sum);
@@ -166,7 +166,7 @@ final class SlotMeasurement {
         long all = keys.values().stream().mapToLong(Long::longValue).sum();
         boolean isFew = all <= FEW_KEYS_PER_SLOT * slots.size();
         Map<Integer, Double> perKey = isFew
-                ? bytesPerKey(filled, slot -> Math.min(MOST_KEYS_LOOKED_AT, keys.getOrDefault(slot, 0L)))
+                ? bytesPerKey(filled, slot -> Math.min(MAX_SAMPLED_KEYS, keys.getOrDefault(slot, 0L)))
                 : bytesPerKey(spread(filled), slot -> SAMPLED_KEYS_PER_SLOT);
         if (perKey.isEmpty() && !filled.isEmpty()) {
             return Optional.empty();
@@ -193,7 +193,7 @@ final class SlotMeasurement {
                 .orElse(0.0);
         return bytes.keySet().stream()
                 .filter(slot -> bytes.getOrDefault(slot, 0.0) > STANDS_OUT * usual)
-                .filter(slot -> keys.getOrDefault(slot, 0L) <= MOST_KEYS_LOOKED_AT)
+                .filter(slot -> keys.getOrDefault(slot, 0L) <= MAX_SAMPLED_KEYS)
                 .toList();
     }
 
@@ -208,11 +208,11 @@ final class SlotMeasurement {
         return chosen;
     }
 
-    private Map<Integer, Double> bytesPerKey(List<Integer> chosen, IntToLongFunction mostKeys) {
+    private Map<Integer, Double> bytesPerKey(List<Integer> chosen, IntToLongFunction maxKeys) {
         List<NodeReply> lists = questions.ask(
                 node,
                 chosen.stream()
-                        .map(slot -> NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, mostKeys.applyAsLong(slot)))
+                        .map(slot -> NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, maxKeys.applyAsLong(slot)))
                         .toList());
         List<Integer> slotOf = new ArrayList<>();
         List<NodeCommand> sizes = new ArrayList<>();
@@ -225,7 +225,7 @@ final class SlotMeasurement {
         List<NodeReply> replies = questions.ask(node, sizes);
         Map<Integer, List<Long>> samples = new TreeMap<>();
         for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i) instanceof NodeReply.Whole bytes) {
+            if (replies.get(i) instanceof NodeReply.Int bytes) {
                 samples.computeIfAbsent(slotOf.get(i), slot -> new ArrayList<>())
                         .add(bytes.value());
             }

@@ -30,7 +30,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     /** Commands per second and master: about a hundredth of what one redis-server answers without a pipeline. */
     static final int PER_MASTER = 1_000;
     /** Commands per second for all masters together. */
-    static final int AT_MOST = 4_000;
+    static final int MAX_PER_SECOND = 4_000;
 
     /**
      * The commands per second of a census, for all masters together. A server without CLUSTER SLOT-STATS needs one command for each slot, so a census takes
@@ -131,7 +131,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
 
     private void round(SlotBoard wanted) {
         List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
-        int perSecond = Math.min(AT_MOST, PER_MASTER * Math.max(1, owners.size()));
+        int perSecond = Math.min(MAX_PER_SECOND, PER_MASTER * Math.max(1, owners.size()));
         new SlotRound(wanted, watcher, RequestPace.of(perSecond, AT_ONCE), nowMicros)
                 .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
     }

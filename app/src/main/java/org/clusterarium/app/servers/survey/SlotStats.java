@@ -28,17 +28,17 @@ record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
 
     /** Empty for errors, as of servers that do not know the command, and for what is no such answer. */
     static Optional<SlotStats> of(NodeReply reply) {
-        if (!(reply instanceof NodeReply.Sequence all)) {
+        if (!(reply instanceof NodeReply.Array all)) {
             return Optional.empty();
         }
         Map<Integer, Map<String, NodeReply>> bySlot = new TreeMap<>();
         for (NodeReply item : all.items()) {
-            if (item instanceof NodeReply.Sequence pair
+            if (item instanceof NodeReply.Array pair
                     && pair.items().size() == 2
-                    && pair.items().get(0) instanceof NodeReply.Whole slot
+                    && pair.items().get(0) instanceof NodeReply.Int slot
                     && slot.value() >= 0
                     && slot.value() < HashSlot.COUNT
-                    && pair.items().get(1) instanceof NodeReply.Sequence figures) {
+                    && pair.items().get(1) instanceof NodeReply.Array figures) {
                 bySlot.put((int) slot.value(), figures.fields());
             } else {
                 return Optional.empty();
@@ -63,7 +63,7 @@ record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
     }
 
     private OptionalLong figure(int slot, String name) {
-        return bySlot.getOrDefault(slot, Map.of()).get(name) instanceof NodeReply.Whole whole
+        return bySlot.getOrDefault(slot, Map.of()).get(name) instanceof NodeReply.Int whole
                 ? OptionalLong.of(Math.max(0, whole.value()))
                 : OptionalLong.empty();
     }

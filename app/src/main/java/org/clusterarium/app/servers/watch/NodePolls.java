@@ -112,11 +112,11 @@ final class NodePolls {
     }
 
     private void noteVitals(NodeId id, NodeReply info, NodeReply slowLog) {
-        if (slowLog instanceof NodeReply.Failure refusal && refusal.forbidsCommand()) {
+        if (slowLog instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
             withoutSlowLog.add(id);
         }
         OptionalLong slow =
-                slowLog instanceof NodeReply.Whole(long count) ? OptionalLong.of(count) : OptionalLong.empty();
+                slowLog instanceof NodeReply.Int(long count) ? OptionalLong.of(count) : OptionalLong.empty();
         try {
             info.text().ifPresent(text -> vitals.put(id, NodeVitals.of(InfoReply.parse(text), slow)));
         } catch (MalformedReplyException garbled) {

@@ -36,9 +36,9 @@ public record PollPlan(
      * @param calm between two rounds while all is well
      * @param alarm between two rounds while slots are without owner, and for a while after; with more than {@link #NODES_AT_FULL_PACE} nodes never
      *     less than a second
-     * @param patience how long a round waits for answers before it shows what there is
+     * @param timeout how long a round waits for answers before it shows what there is
      */
-    public record PollRhythm(Duration resting, Duration calm, Duration alarm, Duration patience) {
+    public record PollRhythm(Duration resting, Duration calm, Duration alarm, Duration timeout) {
         /** Nodes on this machine. They are asked at once when something happens, and rarely while nothing does. */
         public static final PollRhythm LAB = new PollRhythm(
                 Duration.ofSeconds(3), Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMillis(150));

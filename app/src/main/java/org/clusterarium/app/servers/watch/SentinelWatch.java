@@ -167,7 +167,7 @@ public final class SentinelWatch implements AutoCloseable {
                 .forEach(server -> ways.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
         Thread.ofVirtual().name("sentinel-trials").start(() -> {
             Map<NodeId, OrderTrial> found = new LinkedHashMap<>();
-            SentinelTrials.ask(gateway.watcher(), List.copyOf(ways.keySet()))
+            SentinelTrials.ask(gateway.forPolling(), List.copyOf(ways.keySet()))
                     .forEach((way, trial) -> found.put(ways.getOrDefault(way, AddressId.of(way)), trial));
             trials = Map.copyOf(found);
             unlisted = survey.unlisted(List.copyOf(ways.keySet()), latest);

@@ -64,7 +64,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
     /** Asks all nodes now. Blocks. */
     public List<NodeObservation> look() {
         return NodeObservation.inGroups(
-                new Survey(gateway.watcher(), guide.routes()).of(guide.nodes()), guide.sentinels());
+                new Survey(gateway.forPolling(), guide.routes()).of(guide.nodes()), guide.sentinels());
     }
 
     /**
@@ -73,7 +73,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
-        return new Inspector(gateway.watcher(), guide.routes(), nowMicros)
+        return new Inspector(gateway.forPolling(), guide.routes(), nowMicros)
                 .watchedBy(guide.sentinels())
                 .followedBy(progress)
                 .at(guide.nodes(), guide.hosts(), measures);

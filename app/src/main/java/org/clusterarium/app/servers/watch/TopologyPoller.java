@@ -26,7 +26,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.health.Examination;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
@@ -181,7 +181,7 @@ public final class TopologyPoller implements AutoCloseable {
                 && !latest.isEmpty();
         if (isCalm
                 && heartbeat.isSteady(
-                        List.copyOf(latest.values()), plan.rhythm().patience())) {
+                        List.copyOf(latest.values()), plan.rhythm().timeout())) {
             beatMicros = now;
             return true;
         }
@@ -196,12 +196,12 @@ public final class TopologyPoller implements AutoCloseable {
         }
         DeploymentSnapshot before = snapshot;
         Set<NodeAddress> asked = targets();
-        look(plan.rhythm().patience());
+        look(plan.rhythm().timeout());
         if (!asked.containsAll(targets())) {
             // a node that was only just found is asked before it counts as silent
             look(FIRST_ANSWER);
         }
-        if (!Examination.isAlike(before, snapshot) || !underWay.isEmpty()) {
+        if (!SurveyResult.isAlike(before, snapshot) || !underWay.isEmpty()) {
             changeMicros = snapshot.timeMicros();
         }
         if (!closed) {
@@ -209,13 +209,13 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
-    private void look(Duration patience) {
+    private void look(Duration timeout) {
         underWay.values().removeIf(CompletableFuture::isDone);
         turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
                 .forEach((address, question) -> underWay.computeIfAbsent(address, free -> ask(free, question)));
-        long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(patience);
+        long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(timeout);
         CompletableFuture.allOf(underWay.values().toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         underWay.values().removeIf(CompletableFuture::isDone);
         long now = nowMicros.getAsLong();
@@ -319,8 +319,8 @@ public final class TopologyPoller implements AutoCloseable {
             this.gateway = gateway;
         }
 
-        /** Whether all servers answer in time, and say what they said at the last heartbeat. Blocks for at most {@code patience}. */
-        boolean isSteady(Collection<NodeObservation> servers, Duration patience) {
+        /** Whether all servers answer in time, and say what they said at the last heartbeat. Blocks for at most {@code timeout}. */
+        boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
             Map<NodeAddress, List<String>> said = new ConcurrentHashMap<>();
             CompletableFuture.allOf(servers.stream()
                             .map(server -> gateway.send(
@@ -333,7 +333,7 @@ public final class TopologyPoller implements AutoCloseable {
                                     })
                                     .toCompletableFuture())
                             .toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             Map<NodeAddress, List<String>> before = last;
             last = Map.copyOf(said);

@@ -121,7 +121,7 @@ class DataRestoreTest {
         }
         for (int master = 0; master < MASTERS; master++) {
             assertThat(cluster.send(master == 0 ? first : master, "DBSIZE"))
-                    .isEqualTo(new NodeReply.Whole(counts[master]));
+                    .isEqualTo(new NodeReply.Int(counts[master]));
         }
     }
 

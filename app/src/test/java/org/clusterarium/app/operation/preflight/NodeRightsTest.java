@@ -50,12 +50,12 @@ class NodeRightsTest {
             String rest = answer.substring(1);
             return CompletableFuture.completedFuture(
                     switch (answer.charAt(0)) {
-                        case '-' -> new NodeReply.Failure(rest);
+                        case '-' -> new NodeReply.Error(rest);
                         case '?' -> new NodeReply.Unreachable(rest, TroubleKind.NO_ANSWER);
                         case ':' ->
                             text.startsWith("SELECT ")
                                     ? NodeReply.Text.of("OK")
-                                    : new NodeReply.Whole(Long.parseLong(rest));
+                                    : new NodeReply.Int(Long.parseLong(rest));
                         default -> NodeReply.Text.of(answer);
                     });
         }

@@ -61,18 +61,18 @@ class RightsTest {
                     .map(word -> new String(word, StandardCharsets.UTF_8))
                     .toList();
             if (words.contains("WHOAMI")) {
-                return denied.contains("WHOAMI") ? new NodeReply.Failure("NOPERM") : NodeReply.Text.of("ann");
+                return denied.contains("WHOAMI") ? new NodeReply.Error("NOPERM") : NodeReply.Text.of("ann");
             }
             if (words.contains("DRYRUN")) {
                 if (denied.contains("DRYRUN")) {
-                    return new NodeReply.Failure("ERR Unknown subcommand or wrong number of arguments for 'DRYRUN'");
+                    return new NodeReply.Error("ERR Unknown subcommand or wrong number of arguments for 'DRYRUN'");
                 }
                 boolean isDenied = denied.stream().anyMatch(words::contains);
                 return NodeReply.Text.of(isDenied ? "User ann has no permissions to run this command" : "OK");
             }
-            NodeReply known = new NodeReply.Sequence(List.of());
-            return new NodeReply.Sequence(
-                    List.of(movesSlots ? known : new NodeReply.Nothing(), new NodeReply.Nothing()));
+            NodeReply known = new NodeReply.Array(List.of());
+            return new NodeReply.Array(
+                    List.of(movesSlots ? known : new NodeReply.Nil(), new NodeReply.Nil()));
         }
 
         @Override

@@ -57,9 +57,9 @@ class BigKeyMoveTest {
 
             session.switchMode(ConnectionMode.OPERATE, "");
             TestOperations.run(operations, plan);
-            assertThat(cluster.send(other, "STRLEN", "{b}ig")).isEqualTo(new NodeReply.Whole(BYTES));
-            assertThat(cluster.send(other, "DBSIZE")).isEqualTo(new NodeReply.Whole(501));
-            assertThat(cluster.send(owner, "DBSIZE")).isEqualTo(new NodeReply.Whole(0));
+            assertThat(cluster.send(other, "STRLEN", "{b}ig")).isEqualTo(new NodeReply.Int(BYTES));
+            assertThat(cluster.send(other, "DBSIZE")).isEqualTo(new NodeReply.Int(501));
+            assertThat(cluster.send(owner, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
         }
     }
 }

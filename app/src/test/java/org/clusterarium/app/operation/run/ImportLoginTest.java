@@ -60,7 +60,7 @@ class ImportLoginTest {
                             done(operations.survey(Set.of())).picture(), source.address(), databases(0), false, false));
             long arrived = 0;
             for (int i = 0; i < 2; i++) {
-                arrived += ((NodeReply.Whole) cluster.send(i, "DBSIZE")).value();
+                arrived += ((NodeReply.Int) cluster.send(i, "DBSIZE")).value();
             }
             assertThat(arrived).isEqualTo(KEYS);
         }

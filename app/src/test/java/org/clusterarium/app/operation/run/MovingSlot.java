@@ -64,7 +64,7 @@ final class MovingSlot {
         /** Keys that a server should have and has not. */
         List<String> lost(int server) {
             return acknowledged.stream()
-                    .filter(key -> !cluster.send(server, "EXISTS", key).equals(new NodeReply.Whole(1)))
+                    .filter(key -> !cluster.send(server, "EXISTS", key).equals(new NodeReply.Int(1)))
                     .toList();
         }
 

@@ -112,7 +112,7 @@ class OperationOnLabTest {
 
             run(operations, reshard(operations, 10));
 
-            assertThat(done(operations.left())).isEmpty();
+            assertThat(done(operations.unfinished())).isEmpty();
         }
     }
 
@@ -224,7 +224,7 @@ class OperationOnLabTest {
                             ClusterNode source = masters.join().get(0);
                             String target = masters.join().get(1).id().value();
                             done(place.gateway()
-                                    .carryingOut()
+                                    .forSteps()
                                     .send(
                                             source.address(),
                                             NodeCommand.of("CLUSTER", "SETSLOT", "0", "MIGRATING", target)));
@@ -292,7 +292,7 @@ class OperationOnLabTest {
 
     private static OperationService work(SessionAccess place, DataSource data, Path backups) {
         Path folder = place.guide().ownFolder().orElseThrow();
-        OperationContext context = new OperationContext(place.gateway().carryingOut(), place.secrets(), data, backups);
+        OperationContext context = new OperationContext(place.gateway().forSteps(), place.secrets(), data, backups);
         return new OperationService(place, context, new OperationJournals(folder.resolve("operations"), problem -> {}));
     }
 

@@ -85,7 +85,7 @@ class OperationServiceTest {
             assertThat(now(operations).doneSlots()).isLessThan(SLOTS).isEqualTo(slotsOfSteps(now(operations)));
             assertThatThrownBy(() -> done(operations.start(plan, OperationPace.FULL)))
                     .hasMessageContaining("previous operation is unfinished");
-            assertThat(done(operations.left()))
+            assertThat(done(operations.unfinished()))
                     .as("what somebody holds is not left")
                     .isEmpty();
 
@@ -173,7 +173,7 @@ class OperationServiceTest {
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
             leaveBehind(operations, id(cluster, 0), id(cluster, 1));
-            List<UnfinishedOperation> left = done(operations.left());
+            List<UnfinishedOperation> left = done(operations.unfinished());
             assertThat(left).hasSize(1);
             assertThat(left.get(0).recovery().canResume()).isTrue();
             assertThat(left.get(0).state().phase()).isEqualTo(OperationPhase.INTERRUPTED);
@@ -181,29 +181,29 @@ class OperationServiceTest {
             assertThatThrownBy(() -> done(operations.start(other, OperationPace.FULL)))
                     .hasMessageContaining("is unfinished");
             cluster.everywhere("ACL", "SETUSER", "default", "-restore-asking");
-            assertThatThrownBy(() -> done(operations.resumeLeft(left.get(0).id(), OperationPace.FULL)))
+            assertThatThrownBy(() -> done(operations.resumeUnfinished(left.get(0).id(), OperationPace.FULL)))
                     .hasMessageContaining("+restore-asking");
             cluster.everywhere("ACL", "SETUSER", "default", "+@all");
-            done(operations.resumeLeft(left.get(0).id(), OperationPace.FULL));
+            done(operations.resumeUnfinished(left.get(0).id(), OperationPace.FULL));
             awaitPhase(operations, OperationPhase.DONE);
             assertThat(slots(operations, id(cluster, 1))).isEqualTo(SHARE + SLOTS);
 
             leaveBehind(operations, id(cluster, 1), id(cluster, 2));
             OperationProgress back =
-                    done(operations.rollBackLeft(done(operations.left()).get(0).id(), OperationPace.FULL));
+                    done(operations.rollBackUnfinished(done(operations.unfinished()).get(0).id(), OperationPace.FULL));
             assertThat(back.state().phase()).isEqualTo(OperationPhase.CANCELLED);
             leaveBehind(operations, id(cluster, 1), id(cluster, 2));
-            UnfinishedOperation last = done(operations.left()).get(0);
+            UnfinishedOperation last = done(operations.unfinished()).get(0);
             String copied = copyKey(
                     cluster,
                     last.state().operation().plan().movedSlots().stream()
                             .findFirst()
                             .orElseThrow());
             done(operations.leave(last.id()));
-            assertThat(done(operations.left())).isEmpty();
+            assertThat(done(operations.unfinished())).isEmpty();
             assertThat(cluster.send(2, "CLUSTER", "COUNTKEYSINSLOT", copied))
                     .as("whoever repairs the slot must not bring it back")
-                    .isEqualTo(new NodeReply.Whole(0));
+                    .isEqualTo(new NodeReply.Int(0));
             assertThat(picture(operations).topology().nodes())
                     .allMatch(node -> node.openSlots().isEmpty());
             assertThatThrownBy(() -> done(operations.leave("../settings")))
@@ -228,7 +228,7 @@ class OperationServiceTest {
         cluster.send(2, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(cluster, 1).value());
         cluster.send(2, "ASKING");
         cluster.send(2, "SET", keyOf(number), "value");
-        assertThat(cluster.send(2, "CLUSTER", "COUNTKEYSINSLOT", slot)).isEqualTo(new NodeReply.Whole(1));
+        assertThat(cluster.send(2, "CLUSTER", "COUNTKEYSINSLOT", slot)).isEqualTo(new NodeReply.Int(1));
         return slot;
     }
 
@@ -267,7 +267,7 @@ class OperationServiceTest {
                     .text()
                     .orElse("")
                     .contains("role:master");
-            if (isMaster && cluster.send(server, "DBSIZE") instanceof NodeReply.Whole size) {
+            if (isMaster && cluster.send(server, "DBSIZE") instanceof NodeReply.Int size) {
                 keys += size.value();
             }
         }

@@ -55,7 +55,7 @@ class RedisMoveTest {
             operations.pause();
             awaitPhase(operations, OperationPhase.PAUSED);
             assertThat(tasks(1)).hasSize(1).allMatch(task -> task.state() == ServerTask.State.CANCELLED);
-            assertThat(cluster.send(0, "EXISTS", MovingSlot.TAG + 1)).isEqualTo(new NodeReply.Whole(1));
+            assertThat(cluster.send(0, "EXISTS", MovingSlot.TAG + 1)).isEqualTo(new NodeReply.Int(1));
 
             sendQuickly();
             operations.resume();
@@ -88,7 +88,7 @@ class RedisMoveTest {
             Eventually.isTrue(
                     "it is done", () -> TestOperations.now(operations).state().phase() == OperationPhase.DONE);
             assertThat(cluster.send(owner, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
-                    .isEqualTo(new NodeReply.Whole(KEYS));
+                    .isEqualTo(new NodeReply.Int(KEYS));
         }
     }
 
@@ -103,9 +103,9 @@ class RedisMoveTest {
         }
         assertThat(tasks(1)).isEmpty();
         assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
-                .isEqualTo(new NodeReply.Whole(KEYS));
-        assertThat(cluster.send(1, "FCALL", "answer", "0")).isEqualTo(new NodeReply.Whole(2));
-        assertThat(cluster.send(0, "FCALL", "answer", "0")).isEqualTo(new NodeReply.Whole(1));
+                .isEqualTo(new NodeReply.Int(KEYS));
+        assertThat(cluster.send(1, "FCALL", "answer", "0")).isEqualTo(new NodeReply.Int(2));
+        assertThat(cluster.send(0, "FCALL", "answer", "0")).isEqualTo(new NodeReply.Int(1));
     }
 
     private void load(int server, String body) {

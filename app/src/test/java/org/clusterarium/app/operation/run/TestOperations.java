@@ -34,7 +34,7 @@ final class TestOperations {
         return Connector.open(
                 settings, SecretSupplier.NONE, Optional.empty(), Tunnel.NONE, audit, Optional.of(place -> {
                     OperationContext context = new OperationContext(
-                            place.gateway().carryingOut(), place.secrets(), place.gateway(), folder.resolve("backups"));
+                            place.gateway().forSteps(), place.secrets(), place.gateway(), folder.resolve("backups"));
                     return new OperationService(place, context, journals(folder));
                 }));
     }

@@ -42,7 +42,7 @@ class ValkeyMoveTest {
             }
             String info = cluster.send(1, "INFO", "keyspace").text().orElseThrow();
             assertThat(info).contains("db3:keys=" + KEYS + ",");
-            assertThat(cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS")).isEqualTo(new NodeReply.Sequence(List.of()));
+            assertThat(cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS")).isEqualTo(new NodeReply.Array(List.of()));
         }
     }
 
@@ -60,7 +60,7 @@ class ValkeyMoveTest {
                 Eventually.isTrue("a migration is under way", () -> migrations(cluster) == 1);
                 operations.pause();
                 awaitPhase(operations, OperationPhase.PAUSED);
-                assertThat(cluster.send(0, "EXISTS", MovingSlot.TAG + 1)).isEqualTo(new NodeReply.Whole(1));
+                assertThat(cluster.send(0, "EXISTS", MovingSlot.TAG + 1)).isEqualTo(new NodeReply.Int(1));
 
                 cluster.send(0, "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "0");
                 operations.resume();
@@ -86,7 +86,7 @@ class ValkeyMoveTest {
             TestOperations.run(operations, MovingSlot.plan(operations, cluster));
             assertThat(migrations(cluster)).isZero();
             assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
-                    .isEqualTo(new NodeReply.Whole(KEYS));
+                    .isEqualTo(new NodeReply.Int(KEYS));
         }
     }
 
@@ -97,7 +97,7 @@ class ValkeyMoveTest {
     }
 
     private static int migrations(RealCluster cluster) {
-        return cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS") instanceof NodeReply.Sequence list
+        return cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS") instanceof NodeReply.Array list
                 ? list.items().size()
                 : 0;
     }

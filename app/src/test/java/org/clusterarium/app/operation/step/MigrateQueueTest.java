@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 /** The keys of a source, at a server that answers when the test says so. */
 class MigrateQueueTest {
     private static final NodeReply OK = NodeReply.Text.of("OK");
-    private static final NodeReply BUSY = new NodeReply.Failure("BUSYKEY Target key name already exists.");
-    private static final NodeReply TIMEOUT = new NodeReply.Failure("IOERR error or timeout reading to target instance");
+    private static final NodeReply BUSY = new NodeReply.Error("BUSYKEY Target key name already exists.");
+    private static final NodeReply TIMEOUT = new NodeReply.Error("IOERR error or timeout reading to target instance");
     private static final NodeId SOURCE = new NodeId("a".repeat(40));
     private static final NodeId TARGET = new NodeId("b".repeat(40));
     private static final String NODES = SOURCE + " 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-99\n" + TARGET
@@ -41,12 +41,12 @@ class MigrateQueueTest {
 
     @Test
     void aBatchWaitsBehindTheOneAtTheSourceAndLeavesWithoutTheRunner() {
-        add(2 * MigrateQueue.MOST_IN_BATCH + 1, 0, 10);
+        add(2 * MigrateQueue.MAX_IN_BATCH + 1, 0, 10);
         queue.send();
         assertThat(server.sent).hasSize(1);
-        assertThat(server.sent.get(0)).hasSize(MigrateQueue.MOST_IN_BATCH);
+        assertThat(server.sent.get(0)).hasSize(MigrateQueue.MAX_IN_BATCH);
         server.answer(0);
-        assertThat(heard).hasSize(MigrateQueue.MOST_IN_BATCH).containsOnly(OK);
+        assertThat(heard).hasSize(MigrateQueue.MAX_IN_BATCH).containsOnly(OK);
         assertThat(server.sent).hasSize(2);
         queue.send();
         server.answer(1);
@@ -55,7 +55,7 @@ class MigrateQueueTest {
 
     @Test
     void afterAnErrorTheRestWaitsForItsTurnAgain() {
-        add(MigrateQueue.MOST_IN_BATCH + 4, 0, 10);
+        add(MigrateQueue.MAX_IN_BATCH + 4, 0, 10);
         queue.send();
         server.answerOnly(0, NodeReply.Text.of("OK"), BUSY);
         assertThat(heard).containsExactly(OK, BUSY);
@@ -64,12 +64,12 @@ class MigrateQueueTest {
         server.answer(1);
         queue.send();
         server.answer(2);
-        assertThat(heard).hasSize(MigrateQueue.MOST_IN_BATCH + 4);
+        assertThat(heard).hasSize(MigrateQueue.MAX_IN_BATCH + 4);
     }
 
     @Test
     void aTargetThatHangsKeepsTheSourceWaitingOnlyOnce() {
-        int all = 2 * MigrateQueue.MOST_IN_BATCH + 4;
+        int all = 2 * MigrateQueue.MAX_IN_BATCH + 4;
         add(all, 0, 10);
         queue.send();
         server.answerOnly(0, TIMEOUT);
@@ -94,8 +94,8 @@ class MigrateQueueTest {
         assertThat(server.sent.get(0))
                 .extracting(command -> command.name() + " " + command.text(1))
                 .containsExactly("MIGRATE 10.0.0.2", "SELECT 3", "MIGRATE 10.0.0.2", "SELECT 0");
-        server.answer(0, NodeReply.Text.of("OK"), new NodeReply.Failure("ERR DB index is out of range"));
-        assertThat(heard).containsExactly(OK, new NodeReply.Failure("ERR DB index is out of range"));
+        server.answer(0, NodeReply.Text.of("OK"), new NodeReply.Error("ERR DB index is out of range"));
+        assertThat(heard).containsExactly(OK, new NodeReply.Error("ERR DB index is out of range"));
     }
 
     @Test

@@ -110,7 +110,7 @@ final class RecordedRun implements ClusterGateway {
         return switch (sent++ == disturbed ? disturbance : Disturbance.NONE) {
             case NONE -> lab.gateway().send(node, command);
             case LOST_REPLY -> lab.gateway().send(node, command).thenApply(reply -> NodeReply.Unreachable.CLOSED);
-            case REFUSAL -> CompletableFuture.completedStage(new NodeReply.Failure("ERR refused"));
+            case REFUSAL -> CompletableFuture.completedStage(new NodeReply.Error("ERR refused"));
             case NO_EFFECT -> CompletableFuture.completedStage(NodeReply.Text.OK);
             case STOP -> {
                 stop.run();

@@ -63,7 +63,7 @@ class RequiredRightsTest {
                 servers,
                 plan,
                 new ClusterTopology(shape, CLUSTER.nodes()),
-                ServerCapabilities.LEAST,
+                ServerCapabilities.MINIMAL,
                 RunnerOptions.DEFAULT);
 
         List<String> rights = RequiredRights.of(context, steps).values().stream()
@@ -129,7 +129,7 @@ class RequiredRightsTest {
 
         @Override
         public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-            return CompletableFuture.completedFuture(new NodeReply.Nothing());
+            return CompletableFuture.completedFuture(new NodeReply.Nil());
         }
 
         @Override

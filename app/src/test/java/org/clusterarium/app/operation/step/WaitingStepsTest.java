@@ -53,7 +53,7 @@ class WaitingStepsTest {
                         clock),
                 new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
                 ClusterNodesParser.parse(NODES),
-                ServerCapabilities.LEAST,
+                ServerCapabilities.MINIMAL,
                 RunnerOptions.DEFAULT);
     }
 

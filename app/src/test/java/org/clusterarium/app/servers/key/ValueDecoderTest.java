@@ -76,7 +76,7 @@ class ValueDecoderTest {
         assertThat(bomb.isWhole()).isFalse();
         assertThat(decode(zipped(" ".repeat(5_000_000).getBytes(StandardCharsets.UTF_8)))
                         .text())
-                .hasSize(ValueDecoder.MOST_UNPACKED);
+                .hasSize(ValueDecoder.MAX_UNPACKED);
     }
 
     @Test

@@ -228,7 +228,7 @@ class OneTruthTest {
     private static void compareWithState(Situation situation, DeploymentSnapshot shown, String moment) {
         HealthState state = Health.of(
                         SnapshotCheck.check(shown, SnapshotObservation.of(shown, Optional.empty())),
-                        Health.Circumstances.USUAL)
+                        Health.Circumstances.DEFAULT)
                 .state();
         boolean isServed = switch (situation) {
             case Situation.Served it -> true;

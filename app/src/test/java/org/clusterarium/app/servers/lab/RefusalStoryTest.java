@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -110,7 +110,7 @@ class RefusalStoryTest {
 
     private String headline() {
         Diagnosis made = new HealthJudge().diagnose(lab.latest(), lab, true, Map.of());
-        Standing standing = HealthJudge.stand(made, lab.latest(), Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.stand(made, lab.latest(), Optional.empty(), Allowance.NONE);
         return new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(lab.latest()));
     }
 }

@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.Standing;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -126,7 +126,7 @@ class TrueWordsTest {
         lab.runFor(seconds * SECOND + 1);
     }
 
-    private static Standing standing(VirtualLab lab) {
+    private static HealthVerdict standing(VirtualLab lab) {
         return HealthJudge.stand(
                 new HealthJudge().diagnose(lab.latest(), lab, true, Map.of()),
                 lab.latest(),

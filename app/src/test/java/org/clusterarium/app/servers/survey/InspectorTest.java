@@ -92,7 +92,7 @@ class InspectorTest {
     void whereKeysOfOpenAndUnownedSlotsLieIsFoundAndWhoIsSilent() {
         try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-require-full-coverage", "no");
                 ServerGateway gateway = observer()) {
-            int slot = (int) ((NodeReply.Whole) cluster.send(0, "CLUSTER", "KEYSLOT", "{3560}a")).value();
+            int slot = (int) ((NodeReply.Int) cluster.send(0, "CLUSTER", "KEYSLOT", "{3560}a")).value();
             int owner = slot < 5461 ? 0 : slot < 10922 ? 1 : 2;
             cluster.send(owner, "SET", "{3560}a", "1");
             cluster.send(owner, "SET", "{3560}b", "2");
@@ -144,11 +144,11 @@ class InspectorTest {
             assertThat(survey.picture().figures().keys()).isEmpty();
             assertThat(survey.observation().configuration().values()).allMatch(Map::isEmpty);
             for (int server = 0; server < 3; server++) {
-                long refusals = ((NodeReply.Sequence) cluster.send(server, "ACL", "LOG"))
+                long refusals = ((NodeReply.Array) cluster.send(server, "ACL", "LOG"))
                         .items().stream()
-                                .map(NodeReply.Sequence.class::cast)
+                                .map(NodeReply.Array.class::cast)
                                 .mapToLong(entry ->
-                                        ((NodeReply.Whole) entry.items().get(1)).value())
+                                        ((NodeReply.Int) entry.items().get(1)).value())
                                 .sum();
                 assertThat(refusals).isBetween(2L, 4L);
             }
@@ -176,22 +176,22 @@ class InspectorTest {
 
     @Test
     void whatAServerKeepsAccountOfIsReadFromItsSlotStats() {
-        NodeReply reply = new NodeReply.Sequence(List.of(new NodeReply.Sequence(List.of(
-                new NodeReply.Whole(7),
-                new NodeReply.Sequence(Stream.of(
-                                text("key-count"), new NodeReply.Whole(3),
-                                text("network-bytes-in"), new NodeReply.Whole(10),
-                                text("network-bytes-out"), new NodeReply.Whole(5),
-                                text("memory-bytes"), new NodeReply.Whole(900))
+        NodeReply reply = new NodeReply.Array(List.of(new NodeReply.Array(List.of(
+                new NodeReply.Int(7),
+                new NodeReply.Array(Stream.of(
+                                text("key-count"), new NodeReply.Int(3),
+                                text("network-bytes-in"), new NodeReply.Int(10),
+                                text("network-bytes-out"), new NodeReply.Int(5),
+                                text("memory-bytes"), new NodeReply.Int(900))
                         .toList())))));
         SlotStats stats = SlotStats.of(reply).orElseThrow();
         assertThat(stats.keys(7)).hasValue(3);
         assertThat(stats.bytes(7)).hasValue(900);
         assertThat(stats.traffic(7)).hasValue(15);
         assertThat(stats.keys(8)).isEmpty();
-        assertThat(SlotStats.of(new NodeReply.Failure("ERR unknown subcommand")))
+        assertThat(SlotStats.of(new NodeReply.Error("ERR unknown subcommand")))
                 .isEmpty();
-        assertThat(SlotStats.of(new NodeReply.Sequence(List.of(text("nonsense")))))
+        assertThat(SlotStats.of(new NodeReply.Array(List.of(text("nonsense")))))
                 .isEmpty();
     }
 
@@ -200,7 +200,7 @@ class InspectorTest {
     }
 
     private static ClusterSurvey look(ServerGateway gateway, List<NodeAddress> seeds, Set<Measure> measures) {
-        return new Inspector(gateway.watcher(), AddressMap.EMPTY, WallClock::micros).at(seeds, Map.of(), measures);
+        return new Inspector(gateway.forPolling(), AddressMap.EMPTY, WallClock::micros).at(seeds, Map.of(), measures);
     }
 
     private static ServerGateway observer() {

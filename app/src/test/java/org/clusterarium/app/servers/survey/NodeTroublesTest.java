@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeTroublesTest {
     private static final NodeAddress NODE = NodeAddress.of("10.0.0.1", 6379);
-    private static final NodeReply LOADING = new NodeReply.Failure("LOADING Redis is loading the dataset in memory");
+    private static final NodeReply LOADING = new NodeReply.Error("LOADING Redis is loading the dataset in memory");
 
     private final NodeTroubles troubles = new NodeTroubles(() -> 1);
 
@@ -36,7 +36,7 @@ class NodeTroublesTest {
         answers(NodeReply.Text.of(""), NodeReply.Text.of("loading:0"));
         assertThat(troubles.now()).isEmpty();
         answers(LOADING, NodeReply.Text.of("loading:1"));
-        answers(new NodeReply.Failure("ERR This instance has cluster support disabled"), NodeReply.Text.of(""));
+        answers(new NodeReply.Error("ERR This instance has cluster support disabled"), NodeReply.Text.of(""));
         assertThat(troubles.now()).isEmpty();
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sentinels and servers are asked at the same addresses, and often only the servers have a password. */
 class SentinelSurveyTest {
-    private final ServerGateway gateway = ServerGateway.brief(GatewayOptions.plain(
+    private final ServerGateway gateway = ServerGateway.forCommandLine(GatewayOptions.plain(
             ConnectionMode.OBSERVE,
             node -> Optional.of(NodeSecret.of("", "sesame".toCharArray())),
             GatewayLimits.DEFAULT));
@@ -85,7 +85,7 @@ class SentinelSurveyTest {
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         RespServer.Failure closed = new RespServer.Failure("NOAUTH Authentication required.");
         try (RealRedis server = RealRedis.start();
-                ServerGateway admin = ServerGateway.brief(
+                ServerGateway admin = ServerGateway.forCommandLine(
                         GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
                 RespServer liar = new RespServer(() -> words -> {
                     heard.add(words.getFirst());
@@ -117,12 +117,12 @@ class SentinelSurveyTest {
         try (RealRedis server = RealRedis.startOn(port, "--requirepass", "sesame")) {
             Eventually.isTrue(
                     "the server lets this user in",
-                    () -> gateway.watcher()
+                    () -> gateway.forPolling()
                             .ask(server.address(), NodeCommand.of("PING"))
                             .equals(NodeReply.Text.of("PONG")));
             assertThat(survey.of(List.of(address), SentinelReports.EMPTY).isEmpty())
                     .isTrue();
-            assertThat(gateway.watcher().ask(address, NodeCommand.of("PING"))).isEqualTo(NodeReply.Text.of("PONG"));
+            assertThat(gateway.forPolling().ask(address, NodeCommand.of("PING"))).isEqualTo(NodeReply.Text.of("PONG"));
         }
     }
 }

@@ -55,17 +55,17 @@ class SlotRoundTest {
                     new SlotRound.Owner(cluster.addresses().get(0), half(0)),
                     new SlotRound.Owner(cluster.addresses().get(1), half(1)));
 
-            SlotReadings keys = round(gateway.watcher(), Measure.KEYS, owners);
+            SlotReadings keys = round(gateway.forPolling(), Measure.KEYS, owners);
             assertThat(keys.known()).isEqualTo(HashSlot.COUNT);
             assertThat(keys.value(slot)).isEqualTo(7);
             assertThat(keys.sum(SlotSet.ALL)).isEqualTo(7);
             assertThat(keys.isEstimate()).isFalse();
 
-            SlotReadings bytes = round(gateway.watcher(), Measure.BYTES, owners);
+            SlotReadings bytes = round(gateway.forPolling(), Measure.BYTES, owners);
             assertThat(bytes.value(slot)).isBetween(70_000L, 100_000L);
             assertThat(bytes.isEstimate()).isTrue();
 
-            SlotReadings traffic = round(gateway.watcher(), Measure.TRAFFIC, owners);
+            SlotReadings traffic = round(gateway.forPolling(), Measure.TRAFFIC, owners);
             assertThat(traffic.known()).isZero();
             assertThat(traffic.gap()).contains(Gap.NOT_OFFERED);
         }
@@ -80,7 +80,7 @@ class SlotRoundTest {
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             NodeAddress first = cluster.addresses().get(0);
             SlotMeasurement slots =
-                    new SlotMeasurement(new NodeQueries(gateway.watcher(), ExchangeListener.NONE), first, SlotSet.ALL);
+                    new SlotMeasurement(new NodeQueries(gateway.forPolling(), ExchangeListener.NONE), first, SlotSet.ALL);
             SlotSet asked = SlotSet.ofSlots(List.of(slot));
             assertThat(slots.count(asked)).hasValue(Map.of(slot, 0L));
             cluster.put(1, "{tag}second");
@@ -105,7 +105,7 @@ class SlotRoundTest {
             cluster.send(0, "SET", "{3}", "x".repeat(1_000_000));
 
             SlotReadings bytes = round(
-                    gateway.watcher(),
+                    gateway.forPolling(),
                     Measure.BYTES,
                     List.of(new SlotRound.Owner(cluster.addresses().get(0), SlotSet.ofSlots(slots))));
             assertThat(bytes.value(slots.get(3))).isBetween(1_000_000L, 1_500_000L);
@@ -251,18 +251,18 @@ class SlotRoundTest {
             }
             int first = Integer.parseInt(command.text(3));
             int last = Integer.parseInt(command.text(4));
-            return CompletableFuture.completedFuture(new NodeReply.Sequence(
+            return CompletableFuture.completedFuture(new NodeReply.Array(
                     IntStream.rangeClosed(first, last).mapToObj(this::slot).toList()));
         }
 
         private NodeReply slot(int slot) {
-            Stream<NodeReply> keys = Stream.of(NodeReply.Text.of("key-count"), new NodeReply.Whole(3));
+            Stream<NodeReply> keys = Stream.of(NodeReply.Text.of("key-count"), new NodeReply.Int(3));
             Stream<NodeReply> traffic = Stream.of(
-                    NodeReply.Text.of("network-bytes-in"), new NodeReply.Whole(bytesPerSlot),
-                    NodeReply.Text.of("network-bytes-out"), new NodeReply.Whole(0));
-            return new NodeReply.Sequence(List.of(
-                    new NodeReply.Whole(slot),
-                    new NodeReply.Sequence(
+                    NodeReply.Text.of("network-bytes-in"), new NodeReply.Int(bytesPerSlot),
+                    NodeReply.Text.of("network-bytes-out"), new NodeReply.Int(0));
+            return new NodeReply.Array(List.of(
+                    new NodeReply.Int(slot),
+                    new NodeReply.Array(
                             countsTraffic ? Stream.concat(keys, traffic).toList() : keys.toList())));
         }
 

@@ -35,7 +35,7 @@ class HeartbeatTest {
                 ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,
-                        GatewayLimits.DEFAULT.withCommandTimeout(QUICK.patience()));
+                        GatewayLimits.DEFAULT.withCommandTimeout(QUICK.timeout()));
                 TopologyPoller poller = new TopologyPoller(
                         gateway,
                         PollPlan.of(cluster.addresses(), QUICK),

@@ -19,8 +19,8 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** ACL and its sub-commands (aclCommand, acl.c). */
 public final class AclCommands {
-    private static final int MOST_BITS = 4096;
-    private static final int USUAL_BITS = 256;
+    private static final int MAX_BITS = 4096;
+    private static final int DEFAULT_BITS = 256;
     private static final int LOG_SHOWN = 10;
 
     private final ServerEnvironment node;
@@ -158,10 +158,10 @@ public final class AclCommands {
         if (args.length > 3) {
             throw CommandError.subcommandSyntax("acl", args[1]);
         }
-        long bits = args.length == 3 ? Arguments.integer(args[2]) : USUAL_BITS;
-        if (bits <= 0 || bits > MOST_BITS) {
+        long bits = args.length == 3 ? Arguments.integer(args[2]) : DEFAULT_BITS;
+        if (bits <= 0 || bits > MAX_BITS) {
             throw new CommandError("ERR ACL GENPASS argument must be the number of bits for the output password, a "
-                    + "positive number up to " + MOST_BITS);
+                    + "positive number up to " + MAX_BITS);
         }
         call.reply().bulk(node.random().nextHex((int) (bits + 3) / 4));
     }

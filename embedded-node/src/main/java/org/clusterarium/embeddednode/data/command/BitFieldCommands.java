@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** BITFIELD and BITFIELD_RO: strings as arrays of integers of any width (bitfieldGeneric, bitops.c). */
 final class BitFieldCommands {
-    private static final int MOST_SIGNED_BITS = 64;
-    private static final int MOST_UNSIGNED_BITS = 63;
+    private static final int MAX_SIGNED_BITS = 64;
+    private static final int MAX_UNSIGNED_BITS = 63;
 
     private enum Kind {
         GET,
@@ -33,7 +33,7 @@ final class BitFieldCommands {
     /** A type such as {@code i16} or {@code u8}. */
     private record Type(boolean signed, int bits) {
         long most() {
-            return signed ? -1L >>> 1 >>> (MOST_SIGNED_BITS - bits) : (1L << bits) - 1;
+            return signed ? -1L >>> 1 >>> (MAX_SIGNED_BITS - bits) : (1L << bits) - 1;
         }
 
         long least() {
@@ -41,7 +41,7 @@ final class BitFieldCommands {
         }
 
         long wrapped(long value) {
-            int above = MOST_SIGNED_BITS - bits;
+            int above = MAX_SIGNED_BITS - bits;
             return signed ? value << above >> above : value & most();
         }
     }
@@ -101,7 +101,7 @@ final class BitFieldCommands {
         byte[] digits = word.length == 0 ? word : Arrays.copyOfRange(word, 1, word.length);
         long bits = Arguments.integerOr(digits, 0);
         boolean known = signed || (word.length > 0 && word[0] == 'u');
-        if (!known || bits < 1 || bits > (signed ? MOST_SIGNED_BITS : MOST_UNSIGNED_BITS)) {
+        if (!known || bits < 1 || bits > (signed ? MAX_SIGNED_BITS : MAX_UNSIGNED_BITS)) {
             throw new CommandError(
                     "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported "
                             + "but i64 is.");
@@ -200,7 +200,7 @@ final class BitFieldCommands {
 
     /** As {@link #unsignedOverflow} (checkSignedBitfieldOverflow, whose differences wrap around too). */
     private static int signedOverflow(Type type, long value, long increment) {
-        boolean narrow = type.bits() < MOST_SIGNED_BITS;
+        boolean narrow = type.bits() < MAX_SIGNED_BITS;
         long roomAbove = type.most() - value;
         long roomBelow = type.least() - value;
         if (value > type.most() || (increment > roomAbove && (narrow || (value >= 0 && increment > 0)))) {

@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** Commands about the connection itself (server.c, networking.c, acl.c). */
 public final class ConnectionCommands {
-    private static final int PING_MOST = 2;
+    private static final int MAX_PING_WORDS = 2;
     private static final byte[] DEFAULT_USER = Arguments.bytes("default");
     private static final String HELLO_NEEDS_AUTH =
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be "
@@ -41,14 +41,14 @@ public final class ConnectionCommands {
     }
 
     private void ping(CommandCall call) {
-        if (call.args().length > PING_MOST) {
+        if (call.args().length > MAX_PING_WORDS) {
             throw CommandError.arity("ping");
         }
         if (call.client().isSubscriber() && call.reply().protocol() == 2) {
             call.reply().array(2);
             call.reply().bulk("pong");
-            call.reply().bulk(call.args().length == PING_MOST ? call.args()[1] : new byte[0]);
-        } else if (call.args().length == PING_MOST) {
+            call.reply().bulk(call.args().length == MAX_PING_WORDS ? call.args()[1] : new byte[0]);
+        } else if (call.args().length == MAX_PING_WORDS) {
             call.reply().bulk(call.args()[1]);
         } else {
             call.reply().simple("PONG");

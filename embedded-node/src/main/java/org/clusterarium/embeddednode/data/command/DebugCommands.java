@@ -24,7 +24,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 /** DEBUG as far as tools and test suites ask for it. It shows nothing of the internals of redis-server. */
 public final class DebugCommands {
     private static final double MICROS_PER_SECOND = 1_000_000;
-    private static final double MOST_SECONDS = 3600 * 24;
+    private static final double MAX_SECONDS = 3600 * 24;
     private static final int ANY_NUMBER = -1;
 
     /** @param arguments how many follow its name */
@@ -174,7 +174,7 @@ public final class DebugCommands {
         } catch (NumberFormatException e) {
             seconds = 0;
         }
-        if (!(seconds >= 0 && seconds <= MOST_SECONDS)) {
+        if (!(seconds >= 0 && seconds <= MAX_SECONDS)) {
             throw CommandError.syntax();
         }
         long micros = (long) (seconds * MICROS_PER_SECOND);

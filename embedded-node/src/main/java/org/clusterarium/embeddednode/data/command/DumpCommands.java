@@ -112,7 +112,7 @@ final class DumpCommands {
 
     /** {@code [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]} (restoreCommand). */
     private static final class RestoreOptions {
-        private static final int MOST_FREQUENT = 255;
+        private static final int MAX_FREQUENT = 255;
 
         private boolean replace;
         private boolean absolute;
@@ -133,7 +133,7 @@ final class DumpCommands {
                 } else if (Arguments.is(args[at], "freq") && more && options.idleSeconds == -1) {
                     options.frequency = Arguments.integer(args[++at]);
                     refuseIf(
-                            options.frequency < 0 || options.frequency > MOST_FREQUENT,
+                            options.frequency < 0 || options.frequency > MAX_FREQUENT,
                             "ERR Invalid FREQ value, must be >= 0 and <= 255");
                 } else {
                     throw CommandError.syntax();

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads an expiry argument into absolute Unix milliseconds (getExpireMillisecondsOrReply of t_string.c, expireGenericCommand of expire.c). */
 record ExpiryTime(boolean seconds, boolean absolute) {
     private static final long MILLIS_PER_SECOND = 1000;
-    private static final long MOST_OF_REDIS_FIELDS = (1L << 46) - 1;
+    private static final long MAX_OF_REDIS_FIELDS = (1L << 46) - 1;
 
     static final ExpiryTime EX = new ExpiryTime(true, false);
     static final ExpiryTime PX = new ExpiryTime(false, false);
@@ -58,7 +58,7 @@ record ExpiryTime(boolean seconds, boolean absolute) {
             throw valkey ? invalid(command) : new CommandError("ERR invalid expire time, must be >= 0");
         }
         long millis = any(value, nowMillis, command);
-        if (!valkey && millis > MOST_OF_REDIS_FIELDS) {
+        if (!valkey && millis > MAX_OF_REDIS_FIELDS) {
             throw invalid(command);
         }
         return millis;

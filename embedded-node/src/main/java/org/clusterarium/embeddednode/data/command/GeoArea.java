@@ -20,17 +20,17 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
     private static final int[][] CELLS = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
 
     /** A member in the area. */
-    record Found(ScoredMember member, GeoPoint point, double meters) {}
+    record Match(ScoredMember member, GeoPoint point, double meters) {}
 
     /** The members in the area, at most so many. */
-    List<Found> search(SortedSetValue set, long most) {
+    List<Match> search(SortedSetValue set, long most) {
         int bits = bits();
         long mask = (1L << bits) - 1;
-        long column = GeoPoint.cell(center.longitude(), bits, GeoPoint.MOST_LONGITUDE);
-        long row = GeoPoint.cell(center.latitude(), bits, GeoPoint.MOST_LATITUDE);
+        long column = GeoPoint.cell(center.longitude(), bits, GeoPoint.MAX_LONGITUDE);
+        long row = GeoPoint.cell(center.latitude(), bits, GeoPoint.MAX_LATITUDE);
         int shift = 2 * (GeoPoint.BITS - bits);
         Set<Long> seen = new HashSet<>();
-        List<Found> found = new ArrayList<>();
+        List<Match> found = new ArrayList<>();
         for (int[] step : CELLS) {
             long cell = GeoPoint.interleave(
                     step[0] == 0 ? column : (column + step[0]) & mask, step[1] == 0 ? row : (row + step[1]) & mask);
@@ -47,14 +47,14 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
         return found;
     }
 
-    private void addIfInside(ScoredMember member, List<Found> found) {
+    private void addIfInside(ScoredMember member, List<Match> found) {
         GeoPoint point = GeoPoint.of(member.score());
         double meters = center.metersTo(point);
         GeoPoint corner = new GeoPoint(center.longitude(), point.latitude());
         if (isBox
                 ? corner.metersTo(center) <= halfHeight && point.metersTo(corner) <= halfWidth
                 : meters <= halfWidth) {
-            found.add(new Found(member, point, meters));
+            found.add(new Match(member, point, meters));
         }
     }
 
@@ -72,8 +72,8 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
                 / Math.cos((latitude + north) * GeoPoint.RADIANS_PER_DEGREE)
                 / GeoPoint.RADIANS_PER_DEGREE;
         boolean enough = bits <= 1
-                || (covers(center.latitude(), north, bits, GeoPoint.MOST_LATITUDE)
-                        && covers(center.longitude(), east, bits, GeoPoint.MOST_LONGITUDE));
+                || (covers(center.latitude(), north, bits, GeoPoint.MAX_LATITUDE)
+                        && covers(center.longitude(), east, bits, GeoPoint.MAX_LONGITUDE));
         return Math.max(1, enough ? bits : bits - 1);
     }
 

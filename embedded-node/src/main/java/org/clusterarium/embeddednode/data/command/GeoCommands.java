@@ -113,7 +113,7 @@ final class GeoCommands {
     private static void search(CommandCall call, String name) {
         byte[] source = call.args()[GeoSearch.source(name)];
         GeoSearch search = new GeoSearch(name, call.args(), TypedValues.read(call, source, SortedSetValue.class));
-        List<GeoArea.Found> found = search.run();
+        List<GeoArea.Match> found = search.run();
         byte[] destination = search.destination;
         if (destination == null) {
             call.reply().array(found, one -> write(call.reply(), search, one));
@@ -129,7 +129,7 @@ final class GeoCommands {
         TypedValues.store(call, destination, stored);
     }
 
-    private static void write(ReplyWriter reply, GeoSearch search, GeoArea.Found found) {
+    private static void write(ReplyWriter reply, GeoSearch search, GeoArea.Match found) {
         int details = (search.withDistance ? 1 : 0) + (search.withHash ? 1 : 0) + (search.withCoordinates ? 1 : 0);
         if (details > 0) {
             reply.array(1 + details);

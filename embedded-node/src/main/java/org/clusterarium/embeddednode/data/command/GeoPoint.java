@@ -6,10 +6,10 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** A place on the earth, in degrees. A sorted set keeps it as a geohash of 52 bits (geohash.c). */
 record GeoPoint(double longitude, double latitude) {
-    static final double MOST_LONGITUDE = 180;
+    static final double MAX_LONGITUDE = 180;
 
     /** The Mercator projection ends here. */
-    static final double MOST_LATITUDE = 85.05112878;
+    static final double MAX_LATITUDE = 85.05112878;
 
     static final double EARTH_RADIUS_METERS = 6372797.560856;
     static final double RADIANS_PER_DEGREE = Math.PI / 180;
@@ -24,7 +24,7 @@ record GeoPoint(double longitude, double latitude) {
         GeoPoint point = new GeoPoint(
                 Arguments.floating(args[at], "ERR value is not a valid float"),
                 Arguments.floating(args[at + 1], "ERR value is not a valid float"));
-        if (Math.abs(point.longitude) > MOST_LONGITUDE || Math.abs(point.latitude) > MOST_LATITUDE) {
+        if (Math.abs(point.longitude) > MAX_LONGITUDE || Math.abs(point.latitude) > MAX_LATITUDE) {
             throw new CommandError("ERR invalid longitude,latitude pair " + DoubleText.fixed(point.longitude, 6) + ","
                     + DoubleText.fixed(point.latitude, 6));
         }
@@ -40,7 +40,7 @@ record GeoPoint(double longitude, double latitude) {
             row |= (hash >> 2 * bit & 1) << bit;
             column |= (hash >> 2 * bit + 1 & 1) << bit;
         }
-        return new GeoPoint(middle(column, MOST_LONGITUDE), middle(row, MOST_LATITUDE));
+        return new GeoPoint(middle(column, MAX_LONGITUDE), middle(row, MAX_LATITUDE));
     }
 
     private static double middle(long cell, double most) {
@@ -65,11 +65,11 @@ record GeoPoint(double longitude, double latitude) {
     }
 
     long score() {
-        return hash(MOST_LATITUDE);
+        return hash(MAX_LATITUDE);
     }
 
     private long hash(double mostLatitude) {
-        return interleave(cell(longitude, BITS, MOST_LONGITUDE), cell(latitude, BITS, mostLatitude));
+        return interleave(cell(longitude, BITS, MAX_LONGITUDE), cell(latitude, BITS, mostLatitude));
     }
 
     /** The standard geohash, which reaches to the poles. There are no bits for its last letter. */

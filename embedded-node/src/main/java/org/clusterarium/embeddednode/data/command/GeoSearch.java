@@ -151,14 +151,14 @@ final class GeoSearch {
         require(!any || count > 0, "the ANY argument requires COUNT argument");
     }
 
-    List<GeoArea.Found> run() {
+    List<GeoArea.Match> run() {
         if (set == null) {
             return List.of();
         }
         GeoArea area = new GeoArea(center, halfWidth * metersPerUnit, halfHeight * metersPerUnit, by.equals("bybox"));
-        List<GeoArea.Found> found = area.search(set, any ? count : Long.MAX_VALUE);
+        List<GeoArea.Match> found = area.search(set, any ? count : Long.MAX_VALUE);
         if (order != 0 || (count > 0 && !any)) {
-            Comparator<GeoArea.Found> nearest = Comparator.comparingDouble(GeoArea.Found::meters);
+            Comparator<GeoArea.Match> nearest = Comparator.comparingDouble(GeoArea.Match::meters);
             found.sort(order < 0 ? nearest.reversed() : nearest);
         }
         return count > 0 && count < found.size() ? found.subList(0, (int) count) : found;

@@ -20,7 +20,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** LATENCY and INFO latencystats (latency.c). Its only events are slow commands: this node does not fork. */
 public final class LatencyMonitor {
-    private static final int MOST_SAMPLES = 160;
+    private static final int MAX_SAMPLES = 160;
 
     private record Sample(long unixSeconds, long millis) {}
 
@@ -66,7 +66,7 @@ public final class LatencyMonitor {
         event.samples.add(new Sample(
                 second, Math.max(millis, sameSecond ? event.samples.removeLast().millis() : 0)));
         event.worstMillis = Math.max(event.worstMillis, millis);
-        if (event.samples.size() > MOST_SAMPLES) {
+        if (event.samples.size() > MAX_SAMPLES) {
             event.samples.removeFirst();
         }
     }

@@ -15,7 +15,7 @@ record MigrateRequest(
         Target target, long timeoutMillis, boolean copy, boolean replace, byte[] auth, List<byte[]> keys) {
     private static final int OPTIONS_FROM = 6;
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
 
     /** Where to: server and database. */
     record Target(String host, int port, long db) {
@@ -49,7 +49,7 @@ record MigrateRequest(
         }
         long timeout = Arguments.integer(args[5]);
         long db = Arguments.integer(args[4]);
-        Target target = new Target(Arguments.text(args[1]), Arguments.integer(args[2], 0, MOST_PORT), db);
+        Target target = new Target(Arguments.text(args[1]), Arguments.integer(args[2], 0, MAX_PORT), db);
         return new MigrateRequest(
                 target, timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout, copy, replace, auth, keys(args));
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connections to servers that keys are sent to, kept for a while ({@code migrateGetSocket}, cluster.c). */
 final class PeerConnections {
-    private static final int MOST = 64;
+    private static final int MAX = 64;
     private static final long REST_MILLIS = 10_000;
 
     private final NodeEnvironment node;
@@ -43,7 +43,7 @@ final class PeerConnections {
     Peer to(MigrateRequest.Target target) {
         Peer known = peers.get(target.name());
         if (known == null) {
-            if (peers.size() >= MOST) {
+            if (peers.size() >= MAX) {
                 close(peers.values().iterator().next());
             }
             known = new Peer(++lastLink, target.name());

@@ -23,7 +23,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 final class RandomMemberCommands {
     private static final byte[] SREM = Arguments.bytes("SREM");
     private static final byte[] DEL = Arguments.bytes("DEL");
-    private static final long MOST_REPEATS = 16L << 20;
+    private static final long MAX_REPEATS = 16L << 20;
     private static final String OUT_OF_RANGE = "ERR value is out of range";
 
     private final NodeRandom forHashes;
@@ -115,7 +115,7 @@ final class RandomMemberCommands {
                 several.accept(value, most);
             }
         } else {
-            refuseIf(count < -MOST_REPEATS, OUT_OF_RANGE);
+            refuseIf(count < -MAX_REPEATS, OUT_OF_RANGE);
             ScoreReplies.open(call.reply(), -count, pairs);
             for (long left = -count; left > 0; left--) {
                 one.accept(value);

@@ -15,8 +15,8 @@ import org.clusterarium.embeddednode.core.ServerEnvironment;
 
 /** Commands that took long, and SLOWLOG (slowlog.c). Secrets among the arguments are not kept. */
 public final class SlowLog {
-    private static final int MOST_ARGUMENTS = 32;
-    private static final int MOST_BYTES = 128;
+    private static final int MAX_ARGUMENTS = 32;
+    private static final int MAX_BYTES = 128;
     private static final int SHOWN = 10;
 
     private record Entry(long id, long unixSeconds, long micros, byte[][] args, String address, String name) {}
@@ -49,17 +49,17 @@ public final class SlowLog {
 
     private static byte[][] shortened(byte[][] args) {
         byte[][] kept = args;
-        if (args.length > MOST_ARGUMENTS) {
-            kept = Arrays.copyOf(args, MOST_ARGUMENTS);
-            kept[MOST_ARGUMENTS - 1] =
-                    Arguments.bytes("... (" + (args.length - MOST_ARGUMENTS + 1) + " more arguments)");
+        if (args.length > MAX_ARGUMENTS) {
+            kept = Arrays.copyOf(args, MAX_ARGUMENTS);
+            kept[MAX_ARGUMENTS - 1] =
+                    Arguments.bytes("... (" + (args.length - MAX_ARGUMENTS + 1) + " more arguments)");
         }
         for (int at = 0; at < kept.length; at++) {
             byte[] argument = kept[at];
-            if (argument.length > MOST_BYTES) {
-                byte[] rest = Arguments.bytes("... (" + (argument.length - MOST_BYTES) + " more bytes)");
-                byte[] cut = Arrays.copyOf(argument, MOST_BYTES + rest.length);
-                System.arraycopy(rest, 0, cut, MOST_BYTES, rest.length);
+            if (argument.length > MAX_BYTES) {
+                byte[] rest = Arguments.bytes("... (" + (argument.length - MAX_BYTES) + " more bytes)");
+                byte[] cut = Arrays.copyOf(argument, MAX_BYTES + rest.length);
+                System.arraycopy(rest, 0, cut, MAX_BYTES, rest.length);
                 kept[at] = cut;
             }
         }

@@ -141,8 +141,8 @@ final class SortedSetAlgebraCommands {
             double sum = first + second;
             return Double.isNaN(sum) ? 0 : sum;
         };
-        private static final DoubleBinaryOperator LEAST = (first, second) -> second < first ? second : first;
-        private static final DoubleBinaryOperator MOST = (first, second) -> second > first ? second : first;
+        private static final DoubleBinaryOperator MIN = (first, second) -> second < first ? second : first;
+        private static final DoubleBinaryOperator MAX = (first, second) -> second > first ? second : first;
 
         private final boolean aggregates;
         private final boolean shows;
@@ -185,10 +185,10 @@ final class SortedSetAlgebraCommands {
                 return SUM;
             }
             if (Arguments.is(word, "min")) {
-                return LEAST;
+                return MIN;
             }
             if (Arguments.is(word, "max")) {
-                return MOST;
+                return MAX;
             }
             throw CommandError.syntax();
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamArguments {
     private static final int LONGEST_ID = 127;
     private static final int SAFE_DIGITS = 18;
-    private static final BigInteger MOST = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
+    private static final BigInteger MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     private StreamArguments() {}
 
@@ -133,7 +133,7 @@ final class StreamArguments {
         }
         BigInteger value = new BigInteger(digits);
         boolean plainNegative = negative && Decimal.isLong(text.getBytes(StandardCharsets.ISO_8859_1));
-        if (value.compareTo(MOST) > 0 || plainNegative) {
+        if (value.compareTo(MAX) > 0 || plainNegative) {
             return null;
         }
         return negative ? -value.longValue() : value.longValue();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** XCLAIM and XAUTOCLAIM: pending entries go over to another consumer (t_stream.c). */
 final class StreamClaimCommands {
     private static final int ATTEMPTS_PER_ENTRY = 10;
-    private static final long MOST_ENTRIES = Long.MAX_VALUE / 16;
-    private static final long MOST_REMEMBERED = 1L << 40;
+    private static final long MAX_ENTRIES = Long.MAX_VALUE / 16;
+    private static final long MAX_REMEMBERED = 1L << 40;
 
     private StreamClaimCommands() {}
 
@@ -210,7 +210,7 @@ final class StreamClaimCommands {
         if (stream == null || group == null) {
             throw StreamReplies.noGroup(args[1], args[2]);
         }
-        if (count > MOST_REMEMBERED) {
+        if (count > MAX_REMEMBERED) {
             throw new CommandError("ERR Insufficient memory, failed allocating transient memory, COUNT too high.");
         }
         claimFrom(new Claiming(call, stream, group, minIdle, justId), from, count);
@@ -218,7 +218,7 @@ final class StreamClaimCommands {
 
     private static long count(byte[] argument) {
         long count = Arguments.integer(argument, "ERR COUNT must be > 0");
-        if (count < 1 || count > MOST_ENTRIES) {
+        if (count < 1 || count > MAX_ENTRIES) {
             throw new CommandError("ERR COUNT must be > 0");
         }
         return count;

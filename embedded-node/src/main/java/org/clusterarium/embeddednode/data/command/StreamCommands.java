@@ -93,7 +93,7 @@ final class StreamCommands {
         for (int i = from; i < args.length; i++) {
             bytes += args[i].length;
         }
-        if (bytes > StreamValue.MOST_ENTRY_BYTES) {
+        if (bytes > StreamValue.MAX_ENTRY_BYTES) {
             throw new CommandError("ERR Elements are too large to be stored");
         }
     }

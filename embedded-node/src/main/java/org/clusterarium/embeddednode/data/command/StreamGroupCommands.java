@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** XGROUP, XACK and XPENDING (t_stream.c). */
 final class StreamGroupCommands {
-    private static final int MOST_CREATE_ARGUMENTS = 8;
+    private static final int MAX_CREATE_ARGUMENTS = 8;
 
     private StreamGroupCommands() {}
 
@@ -83,7 +83,7 @@ final class StreamGroupCommands {
         byte[][] args = call.args();
         Options options = Options.of(args, true);
         StreamValue stream = options.makeStream() ? TypedValues.find(call, args[2], StreamValue.class) : stream(call);
-        if (args.length > MOST_CREATE_ARGUMENTS) {
+        if (args.length > MAX_CREATE_ARGUMENTS) {
             throw CommandError.subcommandSyntax("xgroup", args[1]);
         }
         boolean last = args[4].length == 1 && args[4][0] == '$';

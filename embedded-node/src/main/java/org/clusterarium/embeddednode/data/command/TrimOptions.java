@@ -15,7 +15,7 @@ final class TrimOptions {
     private static final byte[] EXACT = {'='};
     private static final int NODES_AT_ONCE = 100;
     private static final long LIMIT_WITHOUT_NODES = 10_000;
-    private static final long MOST_LIMIT = 1_000_000;
+    private static final long MAX_LIMIT = 1_000_000;
 
     /** Position of what follows the options: the id of XADD. */
     int end;
@@ -107,7 +107,7 @@ final class TrimOptions {
             long entries = call.keyspace().values().limits().get(Directives.STREAM_NODE_MAX_ENTRIES);
             limit = entries <= 0
                     ? LIMIT_WITHOUT_NODES
-                    : Math.min(MOST_LIMIT, Math.min(entries, MOST_LIMIT) * NODES_AT_ONCE);
+                    : Math.min(MAX_LIMIT, Math.min(entries, MAX_LIMIT) * NODES_AT_ONCE);
         } else {
             limit = 0;
         }

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.config.NodeConfig;
  */
 public final class AccessFrequency {
     private static final int FIRST = 5;
-    private static final int MOST = 255;
+    private static final int MAX = 255;
     private static final int MINUTES = 0xffff;
 
     private final NodeConfig config;
@@ -39,7 +39,7 @@ public final class AccessFrequency {
         }
         long period = config.get(Directives.LFU_DECAY_TIME);
         int idle = (minute - (entry.accessSeconds >>> 8)) & MINUTES;
-        return (int) Math.max(0, (entry.accessSeconds & MOST) - (period == 0 ? 0 : idle / period));
+        return (int) Math.max(0, (entry.accessSeconds & MAX) - (period == 0 ? 0 : idle / period));
     }
 
     /** A Unix time is larger than any minute with its counter. */
@@ -65,6 +65,6 @@ public final class AccessFrequency {
     void accessed(Entry entry) {
         int counter = of(entry);
         long odds = Math.max(0, counter - FIRST) * config.get(Directives.LFU_LOG_FACTOR) + 1;
-        set(entry, counter < MOST && draw() % odds == 0 ? counter + 1 : counter);
+        set(entry, counter < MAX && draw() % odds == 0 ? counter + 1 : counter);
     }
 }

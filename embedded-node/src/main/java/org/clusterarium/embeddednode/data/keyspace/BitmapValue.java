@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** A string whose bits are set one by one: unlike other strings it is changed in place, so that a large one need not be copied for a bit. */
 public final class BitmapValue extends StringValue {
-    private static final int MOST_SPARE = 1 << 20;
+    private static final int MAX_SPARE = 1 << 20;
 
     private final int length;
 
@@ -21,7 +21,7 @@ public final class BitmapValue extends StringValue {
         }
         byte[] array = old.array();
         if (!(old instanceof BitmapValue) || array.length < length) {
-            long room = old.length() == 0 ? length : length + Math.min(length, (long) MOST_SPARE);
+            long room = old.length() == 0 ? length : length + Math.min(length, (long) MAX_SPARE);
             array = Arrays.copyOf(Arrays.copyOf(array, old.length()), (int) Math.min(room, Integer.MAX_VALUE - 16));
         }
         return new BitmapValue(array, length);

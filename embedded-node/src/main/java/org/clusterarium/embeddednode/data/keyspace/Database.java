@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** One numbered database: keys with values and expiries. Lookups honour the {@link ExpiryMode} of its {@link Databases}. */
 public final class Database {
     private static final long MILLIS_PER_SECOND = 1000;
-    private static final int MOST_SAMPLES = 500;
+    private static final int MAX_SAMPLES = 500;
     /** Adding up a large collection takes long. */
-    private static final long MOST_SAMPLED_BYTES = 4 << 20;
+    private static final long MAX_SAMPLED_BYTES = 4 << 20;
 
     private final Databases all;
     private int number;
@@ -320,7 +320,7 @@ public final class Database {
                 sum[0] += entry.memoryBytes();
                 sum[1]++;
             });
-        } while (cursor != 0 && sum[1] < MOST_SAMPLES && sum[0] < MOST_SAMPLED_BYTES);
+        } while (cursor != 0 && sum[1] < MAX_SAMPLES && sum[0] < MAX_SAMPLED_BYTES);
         return sum[1] == 0 ? 0 : Math.round((double) sum[0] / sum[1] * table.size());
     }
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** A string that was changed in part, with room to grow: APPEND and SETRANGE leave redis' raw encoding behind, however short. */
 public final class GrowingStringValue extends StringValue {
-    private static final int MOST_SPARE = 1 << 20;
+    private static final int MAX_SPARE = 1 << 20;
 
     private final int length;
 
@@ -19,7 +19,7 @@ public final class GrowingStringValue extends StringValue {
         int length = old.length() + more.length;
         byte[] array = old.array();
         if (array.length < length || !(old instanceof GrowingStringValue)) {
-            long room = length + Math.min(length, (long) MOST_SPARE);
+            long room = length + Math.min(length, (long) MAX_SPARE);
             array = Arrays.copyOf(array, (int) Math.min(room, Integer.MAX_VALUE - 16));
         }
         System.arraycopy(more, 0, array, old.length(), more.length);

@@ -8,9 +8,9 @@ import java.util.List;
  * memory_prefetch.c). Changes nothing but the time a lookup takes.
  */
 final class Lookahead {
-    private static final int MOST = 64;
+    private static final int MAX = 64;
 
-    private final int[] hashes = new int[MOST];
+    private final int[] hashes = new int[MAX];
     /** Depends on all that was read: otherwise the compiler would remove it as unused. */
     @SuppressWarnings("UnusedVariable")
     private int seen;
@@ -18,7 +18,7 @@ final class Lookahead {
     /** The first argument of each command is its key, or does no harm. */
     void commands(MemberTable<Entry> table, List<byte[][]> commands) {
         int count = 0;
-        int known = commands.size() == 1 ? 0 : Math.min(commands.size(), MOST);
+        int known = commands.size() == 1 ? 0 : Math.min(commands.size(), MAX);
         for (int at = 0; at < known; at++) {
             byte[][] args = commands.get(at);
             if (args.length > 1) {
@@ -30,7 +30,7 @@ final class Lookahead {
 
     void keys(MemberTable<Entry> table, byte[][] args, int first, int step) {
         int count = 0;
-        for (int at = first; at < args.length && count < MOST; at += step) {
+        for (int at = first; at < args.length && count < MAX; at += step) {
             hashes[count++] = table.hashOf(args[at]);
         }
         read(table, count);

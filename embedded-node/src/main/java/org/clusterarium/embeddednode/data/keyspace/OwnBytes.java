@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnBytes {
     /** Longer contents are kept as they were given and never change. */
-    static final int MOST = 128;
+    static final int MAX = 128;
 
     private OwnBytes() {}
 
     static boolean isShort(byte[] content) {
-        return content.length <= MOST;
+        return content.length <= MAX;
     }
 
     /** What a place keeps that kept {@code before}: that array itself where possible. */

@@ -9,7 +9,7 @@ final class PackedElements {
     static final int HEADER = 6;
 
     static final int END = 0xff;
-    private static final int MOST_COUNTED = 0xffff;
+    private static final int MAX_COUNTED = 0xffff;
     private static final int SHORT_STRING = 64;
     private static final int MEDIUM_STRING = 4096;
     private static final int[] BACK_LENGTH_STEPS = {128, 16383, 2097151, 268435455};
@@ -159,7 +159,7 @@ final class PackedElements {
     byte[] listpack() {
         PackedElements all = new PackedElements(HEADER + length + 1);
         all.little(HEADER + length + 1, 4);
-        all.little(Math.min(count, MOST_COUNTED), 2);
+        all.little(Math.min(count, MAX_COUNTED), 2);
         all.addAll(this);
         all.put(END);
         return all.bytes;

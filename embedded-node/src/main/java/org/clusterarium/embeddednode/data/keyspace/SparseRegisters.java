@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class SparseRegisters {
     private static final int LONG_ZEROS = 0x40;
     private static final int VALUES = 0x80;
-    private static final int MOST_SHORT_ZEROS = 64;
-    private static final int MOST_VALUES = 4;
+    private static final int MAX_SHORT_ZEROS = 64;
+    private static final int MAX_VALUES = 4;
     private static final int LONGEST_SEQUENCE = 5;
     private static final int JOINED_RUNS = 5;
 
@@ -69,7 +69,7 @@ final class SparseRegisters {
 
     /** Writes a run of zeros; answers the place behind it. */
     static int writeZeros(byte[] bytes, int at, int count) {
-        if (count > MOST_SHORT_ZEROS) {
+        if (count > MAX_SHORT_ZEROS) {
             bytes[at] = (byte) (LONG_ZEROS | (count - 1) >>> Byte.SIZE);
             bytes[at + 1] = (byte) (count - 1);
             return at + 2;
@@ -133,7 +133,7 @@ final class SparseRegisters {
         for (int left = JOINED_RUNS; at < length && left > 0; left--) {
             boolean pair = isValues(bytes, at) && at + 1 < length && isValues(bytes, at + 1);
             int count = pair ? count(bytes, at) + count(bytes, at + 1) : 0;
-            if (pair && value(bytes, at) == value(bytes, at + 1) && count <= MOST_VALUES) {
+            if (pair && value(bytes, at) == value(bytes, at + 1) && count <= MAX_VALUES) {
                 writeRun(bytes, at + 1, count, value(bytes, at));
                 System.arraycopy(bytes, at + 1, bytes, at, length - at - 1);
                 length--;

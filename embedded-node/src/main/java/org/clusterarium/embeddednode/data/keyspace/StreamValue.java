@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamValue implements Value {
     /** Bytes of the names and values of one entry at most ({@code STREAM_LISTPACK_MAX_SIZE}). */
-    public static final int MOST_ENTRY_BYTES = 1 << 30;
+    public static final int MAX_ENTRY_BYTES = 1 << 30;
 
     private static final int OBJECT_BYTES = 200;
 
@@ -115,7 +115,7 @@ public final class StreamValue implements Value {
         }
         long most = limits.get(Directives.STREAM_NODE_MAX_BYTES);
         long mostEntries = limits.get(Directives.STREAM_NODE_MAX_ENTRIES);
-        return bytes >= (most == 0 || most > MOST_ENTRY_BYTES ? MOST_ENTRY_BYTES : most)
+        return bytes >= (most == 0 || most > MAX_ENTRY_BYTES ? MAX_ENTRY_BYTES : most)
                 || (mostEntries > 0 && node.all() >= mostEntries);
     }
 

@@ -96,13 +96,13 @@ final class Shutdown {
     private void begin(String reason, boolean now) {
         node.log(LogLevel.WARNING, reason);
         offset = node.replication().offset();
-        long patience = node.config().get(Directives.SHUTDOWN_TIMEOUT);
-        if (now || patience == 0 || node.replication().replicasReached(offset)) {
+        long timeout = node.config().get(Directives.SHUTDOWN_TIMEOUT);
+        if (now || timeout == 0 || node.replication().replicasReached(offset)) {
             finish();
             return;
         }
         waitingForReplicas = true;
-        giveUpMillis = node.nowMillis() + patience * 1000;
+        giveUpMillis = node.nowMillis() + timeout * 1000;
         node.clients().pauseUntil(WITHOUT_LIMIT, false);
         node.replication().requestAcknowledgements();
         node.log(LogLevel.NOTICE, "Waiting for replicas before shutting down.");

@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 
 /** Reads the primitives from a file of any size, of which it holds a part, and counts the checksum of what was read. */
 final class FileInput extends RdbInput {
-    private static final int USUAL_BYTES = 1 << 20;
+    private static final int DEFAULT_BYTES = 1 << 20;
     /** Longer values are read again when they are wanted. */
-    private static final int MOST_KEPT = 8 << 20;
+    private static final int MAX_KEPT = 8 << 20;
 
     private static final int NOTHING = -1;
 
@@ -24,7 +24,7 @@ final class FileInput extends RdbInput {
 
     /** @param sums whether there will be a {@link #checksum} */
     FileInput(RdbSource file, boolean sums) {
-        super(new byte[USUAL_BYTES], 0, 0);
+        super(new byte[DEFAULT_BYTES], 0, 0);
         this.file = file;
         this.sums = sums;
     }
@@ -105,7 +105,7 @@ final class FileInput extends RdbInput {
         if (sums) {
             checksum();
         }
-        if (kept != NOTHING && position - kept > MOST_KEPT) {
+        if (kept != NOTHING && position - kept > MAX_KEPT) {
             kept = NOTHING;
         }
         int from = kept == NOTHING ? position : kept;
@@ -120,8 +120,8 @@ final class FileInput extends RdbInput {
             byte[] before = bytes;
             if (wanted > bytes.length) {
                 bytes = new byte[(int) Math.min(Integer.MAX_VALUE - 8, Math.max(wanted, 2L * bytes.length))];
-            } else if (kept == NOTHING && wanted <= USUAL_BYTES && bytes.length > 2 * MOST_KEPT) {
-                bytes = new byte[USUAL_BYTES];
+            } else if (kept == NOTHING && wanted <= DEFAULT_BYTES && bytes.length > 2 * MAX_KEPT) {
+                bytes = new byte[DEFAULT_BYTES];
             }
             int held = end - from;
             System.arraycopy(before, from, bytes, 0, held);

@@ -11,7 +11,7 @@ final class LzfCompressor {
     private static final int LONGEST_RUN = 32;
     private static final int FARTHEST_COPY = 1 << 13;
     private static final int SHORTEST_COPY = 3;
-    private static final int MOST_PLACES = 1 << 14;
+    private static final int MAX_PLACES = 1 << 14;
     private static final int FEWEST_PLACES = 1 << 8;
     private static final int LONG_COPY = 7;
 
@@ -42,7 +42,7 @@ final class LzfCompressor {
     }
 
     private void prepare(int length, int limit) {
-        int wanted = Math.max(FEWEST_PLACES, Math.min(MOST_PLACES, Integer.highestOneBit(Math.max(1, length))));
+        int wanted = Math.max(FEWEST_PLACES, Math.min(MAX_PLACES, Integer.highestOneBit(Math.max(1, length))));
         if (places.length < wanted || base > Integer.MAX_VALUE - length - 1) {
             places = new int[wanted];
             base = 1;

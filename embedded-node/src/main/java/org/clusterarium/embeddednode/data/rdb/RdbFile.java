@@ -26,7 +26,7 @@ public final class RdbFile {
     /** Part of a long value that is read at once. */
     private static final int PIECE = 1 << 20;
 
-    private static final int USUAL_NAME = 256;
+    private static final int TYPICAL_NAME = 256;
     private static final int VERSION_BYTES = 2;
     private static final int FOOTER = VERSION_BYTES + Long.BYTES;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -44,7 +44,7 @@ public final class RdbFile {
     private final List<String> functions = new ArrayList<>();
     private int database;
     private int type;
-    private byte[] name = new byte[USUAL_NAME];
+    private byte[] name = new byte[TYPICAL_NAME];
     private int nameLength;
     private final ValueSize size = new ValueSize();
     private long expireAtMillis = KeyspaceVisitor.NO_EXPIRY;

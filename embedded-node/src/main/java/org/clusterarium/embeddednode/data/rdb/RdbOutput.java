@@ -10,7 +10,7 @@ final class RdbOutput {
     /** Shorter strings are not worth it ({@code rdbSaveRawString}). */
     private static final int LONGEST_UNCOMPRESSED = 20;
     /** A compressed string must be shorter by more than what announces it takes ({@code rdbSaveLzfStringObject}). */
-    private static final int LEAST_GAIN = 4;
+    private static final int MIN_GAIN = 4;
 
     private final @Nullable LzfCompressor compressor;
     private byte[] buffer = new byte[1024];
@@ -96,7 +96,7 @@ final class RdbOutput {
     /** A string that is never written as an integer. */
     void writeBlob(byte[] value) {
         if (compressor != null && value.length > LONGEST_UNCOMPRESSED) {
-            byte[] compressed = compressor.compress(value, value.length - LEAST_GAIN);
+            byte[] compressed = compressor.compress(value, value.length - MIN_GAIN);
             if (compressed != null) {
                 writeByte(RdbFormat.LZF);
                 writeLength(compressed.length);

@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 
 /** FAILOVER, BUMPEPOCH, SET-CONFIG-EPOCH. */
 final class FailoverCommands {
-    private static final int FAILOVER_MOST = 3;
+    private static final int MAX_FAILOVER_WORDS = 3;
 
     private final ClusterCore core;
     private final ClusterState state;
@@ -19,12 +19,12 @@ final class FailoverCommands {
 
     void failover(CommandCall call) {
         byte[][] args = call.args();
-        if (args.length > FAILOVER_MOST) {
+        if (args.length > MAX_FAILOVER_WORDS) {
             throw CommandError.subcommandSyntax("cluster", args[1]);
         }
-        boolean takeover = args.length == FAILOVER_MOST && Arguments.is(args[2], "takeover");
-        boolean force = takeover || (args.length == FAILOVER_MOST && Arguments.is(args[2], "force"));
-        if (args.length == FAILOVER_MOST && !force) {
+        boolean takeover = args.length == MAX_FAILOVER_WORDS && Arguments.is(args[2], "takeover");
+        boolean force = takeover || (args.length == MAX_FAILOVER_WORDS && Arguments.is(args[2], "force"));
+        if (args.length == MAX_FAILOVER_WORDS && !force) {
             throw CommandError.syntax();
         }
         KnownNode master = masterToReplace(force);

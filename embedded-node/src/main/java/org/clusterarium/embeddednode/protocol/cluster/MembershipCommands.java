@@ -14,8 +14,8 @@ import org.clusterarium.model.topology.NodeId;
 
 /** MEET, FORGET, REPLICATE, RESET, SAVECONFIG. */
 final class MembershipCommands {
-    private static final int MEET_MOST = 5;
-    private static final int RESET_MOST = 3;
+    private static final int MAX_MEET_WORDS = 5;
+    private static final int MAX_RESET_WORDS = 3;
     private static final int MAX_PORT = 65535;
 
     private final ClusterCore core;
@@ -28,11 +28,11 @@ final class MembershipCommands {
 
     void meet(CommandCall call) {
         byte[][] args = call.args();
-        if (args.length > MEET_MOST) {
+        if (args.length > MAX_MEET_WORDS) {
             throw CommandError.subcommandSyntax("cluster", args[1]);
         }
         long port = port(args[3], "base");
-        long busPort = args.length == MEET_MOST ? port(args[4], "bus") : port + NodeAddress.BUS_PORT_OFFSET;
+        long busPort = args.length == MAX_MEET_WORDS ? port(args[4], "bus") : port + NodeAddress.BUS_PORT_OFFSET;
         String ip = IpText.normalised(new String(args[2], StandardCharsets.ISO_8859_1));
         if (ip == null || !isPort(port) || !isPort(busPort)) {
             throw new CommandError(
@@ -91,11 +91,11 @@ final class MembershipCommands {
 
     void reset(CommandCall call) {
         byte[][] args = call.args();
-        if (args.length > RESET_MOST) {
+        if (args.length > MAX_RESET_WORDS) {
             throw CommandError.subcommandSyntax("cluster", args[1]);
         }
-        boolean hard = args.length == RESET_MOST && Arguments.is(args[2], "hard");
-        if (args.length == RESET_MOST && !hard && !Arguments.is(args[2], "soft")) {
+        boolean hard = args.length == MAX_RESET_WORDS && Arguments.is(args[2], "hard");
+        if (args.length == MAX_RESET_WORDS && !hard && !Arguments.is(args[2], "soft")) {
             throw CommandError.syntax();
         }
         if (state.myself.isMaster() && state.env.keyspace().size() > 0) {

@@ -224,11 +224,11 @@ final class SlotMigrations {
         if (!isRunning()) {
             return;
         }
-        long patience = state.config(Directives.REPL_TIMEOUT) * MILLIS_PER_SECOND;
+        long timeout = state.config(Directives.REPL_TIMEOUT) * MILLIS_PER_SECOND;
         for (Migration job : atWork()) {
             boolean waits = job.state() == MigrationState.FAILOVER_GRANTED
                     || job.state() == MigrationState.OCCURRING_ON_PRIMARY;
-            if (!waits && state.now() - job.silentSinceMillis() > patience) {
+            if (!waits && state.now() - job.silentSinceMillis() > timeout) {
                 fail(job, "Timed out after too long with no interaction");
             } else if (job instanceof SlotExport export) {
                 export.tick();

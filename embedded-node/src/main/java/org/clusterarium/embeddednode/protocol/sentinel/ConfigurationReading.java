@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 final class ConfigurationReading {
     private static final String MONITOR = "monitor";
     private static final int ID_LENGTH = 40;
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
     private static final Set<String> GLOBAL = Set.of(
             "myid",
             "current-epoch",
@@ -119,7 +119,7 @@ final class ConfigurationReading {
         if (quorum < 1) {
             throw new CommandError("Quorum must be 1 or greater.");
         }
-        int port = number(words.get(3), MOST_PORT, "Invalid port number.");
+        int port = number(words.get(3), MAX_PORT, "Invalid port number.");
         InstanceAddress address = register.resolvedOrName(words.get(2), port);
         if (address == null) {
             throw new CommandError("Can't resolve instance hostname.");
@@ -175,7 +175,7 @@ final class ConfigurationReading {
         InstanceAddress address = words.size() < 2
                 ? null
                 : register.resolvedOrName(
-                        words.get(0), number(words.get(1), MOST_PORT, "Wrong hostname or port for an instance."));
+                        words.get(0), number(words.get(1), MAX_PORT, "Wrong hostname or port for an instance."));
         if (address == null) {
             throw new CommandError("Wrong hostname or port for an instance.");
         }

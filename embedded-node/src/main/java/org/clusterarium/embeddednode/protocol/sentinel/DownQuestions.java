@@ -55,8 +55,8 @@ final class DownQuestions {
         other.askedOn = null;
         List<NodeReply> answer = reply.items();
         if (answer.size() < 3
-                || !(answer.get(0) instanceof NodeReply.Whole down)
-                || !(answer.get(2) instanceof NodeReply.Whole epoch)) {
+                || !(answer.get(0) instanceof NodeReply.Int down)
+                || !(answer.get(2) instanceof NodeReply.Int epoch)) {
             return;
         }
         other.answeredAt = sentinel.now();

@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 
 /** The settings that concern all masters by name, as {@code sentinel <option> <value>} in the file and SENTINEL CONFIG give them. */
 final class GlobalOptions {
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
 
     private final GlobalSettings settings;
 
@@ -40,7 +40,7 @@ final class GlobalOptions {
                 case "resolve-hostnames" -> settings.resolveHostnames = isYes(value);
                 case "announce-hostnames" -> settings.announceHostnames = isYes(value);
                 case "announce-ip" -> settings.announceIp = value;
-                case "announce-port" -> settings.announcePort = Arguments.integer(Arguments.bytes(value), 0, MOST_PORT);
+                case "announce-port" -> settings.announcePort = Arguments.integer(Arguments.bytes(value), 0, MAX_PORT);
                 case "sentinel-user" -> settings.sentinelUser = value;
                 case "sentinel-pass" -> settings.sentinelPass = value;
                 default -> throw new IllegalArgumentException(option);

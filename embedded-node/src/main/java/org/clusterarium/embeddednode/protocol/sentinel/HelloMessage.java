@@ -25,7 +25,7 @@ record HelloMessage(
     static final String CHANNEL = "__sentinel__:hello";
 
     private static final int FIELDS = 8;
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
 
     String text() {
         return String.join(
@@ -62,7 +62,7 @@ record HelloMessage(
     }
 
     private static int port(String text) {
-        return Arguments.integer(Arguments.bytes(text), 0, MOST_PORT);
+        return Arguments.integer(Arguments.bytes(text), 0, MAX_PORT);
     }
 
     private static long epoch(String text) {

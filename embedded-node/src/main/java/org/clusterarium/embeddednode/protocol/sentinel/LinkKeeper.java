@@ -85,11 +85,11 @@ final class LinkKeeper {
     void closeQuiet(Instance instance) {
         InstanceLink link = instance.link;
         long now = sentinel.now();
-        long patience = instance.master().settings.downAfterMillis / 2;
+        long timeout = instance.master().settings.downAfterMillis / 2;
         if (isOld(link.commands)
                 && link.unansweredSince != 0
-                && now - link.unansweredSince > patience
-                && now - link.answeredAt > patience) {
+                && now - link.unansweredSince > timeout
+                && now - link.answeredAt > timeout) {
             sentinel.connections.close(link.commands);
         }
         ServerConnection messages = link.messages;

@@ -5,7 +5,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
  * the hello message every two seconds.
  */
 final class PeriodicQuestions {
-    private static final int MOST_PENDING = 100;
+    private static final int MAX_PENDING = 100;
     /** Between two questions to the replicas of a master that may have to be replaced. */
     static final long HURRIED_INFO_MILLIS = 1000;
 
@@ -23,7 +23,7 @@ final class PeriodicQuestions {
 
     void ask(Instance instance) {
         InstanceLink link = instance.link;
-        if (!link.isConnected() || link.pending() >= MOST_PENDING * link.users) {
+        if (!link.isConnected() || link.pending() >= MAX_PENDING * link.users) {
             return;
         }
         long now = sentinel.now();

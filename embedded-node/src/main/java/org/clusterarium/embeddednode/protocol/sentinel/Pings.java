@@ -30,7 +30,7 @@ final class Pings {
     /** A server that loads its data, or has lost its master, is there too. Any other error does not count as a sign of life. */
     private void answered(Instance instance, NodeReply reply) {
         InstanceLink link = instance.link;
-        String error = reply instanceof NodeReply.Failure failure ? failure.message() : "";
+        String error = reply instanceof NodeReply.Error failure ? failure.message() : "";
         boolean pong = reply.exact().startsWith("PONG");
         link.answeredAt = sentinel.now();
         if (pong || error.startsWith("LOADING") || error.startsWith("MASTERDOWN")) {

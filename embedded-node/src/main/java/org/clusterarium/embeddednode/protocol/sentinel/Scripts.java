@@ -14,9 +14,9 @@ import org.clusterarium.embeddednode.core.ServerEnvironment;
  * seconds, a minute, two minutes and so on; any other exit code but 0 is an error and ends it.
  */
 final class Scripts {
-    private static final int MOST_QUEUED = 256;
-    private static final int MOST_RUNNING = 16;
-    private static final int MOST_RUNS = 10;
+    private static final int MAX_QUEUED = 256;
+    private static final int MAX_RUNNING = 16;
+    private static final int MAX_RUNS = 10;
     /** A process that a signal ended has an exit code of that plus the signal's number. */
     private static final int SIGNALS = 128;
 
@@ -87,7 +87,7 @@ final class Scripts {
 
     private void add(List<String> command) {
         jobs.add(new Job(++lastNumber, command));
-        if (jobs.size() > MOST_QUEUED) {
+        if (jobs.size() > MAX_QUEUED) {
             jobs.stream().filter(job -> !job.running).findFirst().ifPresent(jobs::remove);
         }
     }
@@ -101,7 +101,7 @@ final class Scripts {
                 events.general(LogLevel.WARNING, "-script-timeout", job.command.get(0) + " " + job.processId);
                 server.emit(new Effect.KillScript(job.number));
                 job.startAt = now;
-            } else if (!job.running && job.startAt <= now && running < MOST_RUNNING) {
+            } else if (!job.running && job.startAt <= now && running < MAX_RUNNING) {
                 running++;
                 job.running = true;
                 job.startAt = now;
@@ -125,7 +125,7 @@ final class Scripts {
 
     private void ended(Job job, int exitCode) {
         boolean bySignal = exitCode > SIGNALS;
-        if ((bySignal || exitCode == 1) && job.runs < MOST_RUNS) {
+        if ((bySignal || exitCode == 1) && job.runs < MAX_RUNS) {
             job.running = false;
             job.processId = 0;
             job.startAt = server.nowMillis() + (state.timings.of(Timing.SCRIPT_RETRY_DELAY) << (job.runs - 1));

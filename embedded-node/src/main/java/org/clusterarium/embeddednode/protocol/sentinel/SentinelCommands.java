@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 /** SENTINEL with what it tells, its part in votes, and what it makes a Sentinel do; settings are changed in {@link SettingCommands}. */
 final class SentinelCommands {
     private static final String NOBODY = "*";
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
 
     private final SentinelContext sentinel;
     private final InstanceReports reports;
@@ -92,7 +92,7 @@ final class SentinelCommands {
     /** The question of another Sentinel whether a master is down, and, with an id, for the vote of this one. */
     private void isMasterDown(CommandCall call) {
         byte[][] args = call.args();
-        int port = Arguments.integer(args[3], 0, MOST_PORT);
+        int port = Arguments.integer(args[3], 0, MAX_PORT);
         long epoch = SentinelState.epoch(args[4]);
         InstanceAddress address = register.resolvedOrName(Arguments.text(args[2]), port);
         MonitoredMaster master = address == null ? null : sentinel.state.masterAt(address);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** What a Sentinel knows: itself, the masters, and the epoch. */
 final class SentinelState {
     /** No group of Sentinels gets so far by itself; a greater epoch, once accepted, would leave none for the next failover. */
-    private static final long MOST_EPOCH = Long.MAX_VALUE / 2;
+    private static final long MAX_EPOCH = Long.MAX_VALUE / 2;
 
     final GlobalSettings settings = new GlobalSettings();
     final Timings timings = new Timings();
@@ -28,7 +28,7 @@ final class SentinelState {
     /** An epoch from another Sentinel; anything that can be none is the error of a bad integer. */
     static long epoch(byte[] text) {
         long epoch = Arguments.integer(text);
-        if (epoch < 0 || epoch > MOST_EPOCH) {
+        if (epoch < 0 || epoch > MAX_EPOCH) {
             throw CommandError.notAnInteger();
         }
         return epoch;

@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.data.command.Glob;
 
 /** The sub-commands of SENTINEL that change what is watched and how. Each is answered when the configuration file is written. */
 final class SettingCommands {
-    private static final int MOST_PORT = 65535;
+    private static final int MAX_PORT = 65535;
     private static final String DENIED =
             "ERR Reconfiguration of scripts path is denied for security reasons. Check the "
                     + "deny-scripts-reconfig configuration directive in your Sentinel configuration";
@@ -57,7 +57,7 @@ final class SettingCommands {
         if (sentinel.state.masters.containsKey(name)) {
             throw new CommandError("ERR Duplicate master name.");
         }
-        if (port < 0 || port > MOST_PORT) {
+        if (port < 0 || port > MAX_PORT) {
             throw new CommandError("ERR Invalid port number.");
         }
         MonitoredMaster master = register.addMaster(name, address, quorum);

@@ -33,8 +33,8 @@ final class SubjectiveDown {
     /** It answers, but as a replica, or it restarted and loads its data for too long: clients cannot write there either. */
     private boolean isNoMaster(MonitoredMaster master) {
         long now = sentinel.now();
-        long patience = master.settings.downAfterMillis + 2 * sentinel.millis(Timing.INFO_PERIOD);
-        return (!master.reportsMaster && now - master.roleReportedAt > patience)
+        long timeout = master.settings.downAfterMillis + 2 * sentinel.millis(Timing.INFO_PERIOD);
+        return (!master.reportsMaster && now - master.roleReportedAt > timeout)
                 || (master.rebootedAt != 0 && now - master.rebootedAt > master.settings.rebootDownAfterMillis);
     }
 }

@@ -14,8 +14,8 @@ record WaitForElection(SentinelContext sentinel, LeaderElection election, Simula
     public @Nullable FailoverPhase advance(Failover failover) {
         MonitoredMaster master = failover.master();
         if (!election.isWon(master, failover.epoch()) && !failover.isForced()) {
-            long patience = Math.min(sentinel.millis(Timing.ELECTION_TIMEOUT), master.settings.failoverTimeoutMillis);
-            if (sentinel.now() - failover.startedAt() <= patience) {
+            long timeout = Math.min(sentinel.millis(Timing.ELECTION_TIMEOUT), master.settings.failoverTimeoutMillis);
+            if (sentinel.now() - failover.startedAt() <= timeout) {
                 return this;
             }
             sentinel.events.warning("-failover-abort-not-elected", master);

@@ -9,8 +9,8 @@ import org.clusterarium.embeddednode.core.NodeRandom;
 
 /** Damaged copies of real files, and what reading one of them may cost. */
 public final class Mutations {
-    private static final int MOST_BYTES_PER_BYTE = 2_000;
-    private static final int MOST_BYTES_BESIDE = 4 << 20;
+    private static final int MAX_BYTES_PER_BYTE = 2_000;
+    private static final int MAX_BYTES_BESIDE = 4 << 20;
     private static final String[] NUMBERS = {
         "0", "-1", "4294967296", "9223372036854775807", "99999999999999999999", "16384", "536870912", "2147483647"
     };
@@ -48,7 +48,7 @@ public final class Mutations {
         long before = allocated();
         reading.run();
         long taken = allocated() - before;
-        if (taken > MOST_BYTES_BESIDE + (long) MOST_BYTES_PER_BYTE * input.length) {
+        if (taken > MAX_BYTES_BESIDE + (long) MAX_BYTES_PER_BYTE * input.length) {
             throw new AssertionError(taken + " bytes taken for an input of " + input.length + ": "
                     + new String(input, StandardCharsets.ISO_8859_1));
         }

@@ -22,7 +22,7 @@ class RdbFileTest {
 
     /** Gives a few bytes at a time, as a file may. */
     private record Image(byte[] bytes) implements RdbSource {
-        private static final int MOST = 100_000;
+        private static final int MAX = 100_000;
 
         @Override
         public long size() {
@@ -31,7 +31,7 @@ class RdbFileTest {
 
         @Override
         public int read(long offset, byte[] into, int from, int most) {
-            int length = (int) Math.min(Math.min(most, MOST), bytes.length - offset);
+            int length = (int) Math.min(Math.min(most, MAX), bytes.length - offset);
             System.arraycopy(bytes, (int) offset, into, from, length);
             return length == 0 ? -1 : length;
         }

@@ -65,7 +65,7 @@ final class PageLab {
     }
 
     /** Until when something may still follow from what has happened, or from what the scenario has in store. */
-    long patienceMicros() {
+    long timeoutMicros() {
         List<TraceEvent> events = lab.timeline().events(startMicros, Long.MAX_VALUE);
         long last = experiment.filter(VirtualExperiment::isRunning).isPresent()
                 ? lab.nowMicros()

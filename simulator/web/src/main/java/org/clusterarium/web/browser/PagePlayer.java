@@ -121,7 +121,7 @@ final class PagePlayer {
 
     /** Goes to a line of the story, from 0. One that is not known yet is simulated. */
     void goTo(int line) {
-        for (long end = lab.patienceMicros(); line >= lines().size() && lab.nowMicros() < end; ) {
+        for (long end = lab.timeoutMicros(); line >= lines().size() && lab.nowMicros() < end; ) {
             lab.runTo(lab.nowMicros() + SEARCH_STEP_MICROS);
         }
         List<Narrator.Line> lines = lines();

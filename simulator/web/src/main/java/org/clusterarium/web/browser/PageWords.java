@@ -73,7 +73,7 @@ final class PageWords {
     String json(boolean isAsking, boolean showsResult) {
         MomentSentence sentence = sentence(isAsking, showsResult);
         JsonText json = new JsonText().begin('{').put("say", sentence.now()).put("why", sentence.next());
-        json.put("live", player.isLive()).put("quiet", player.isLive() && lab.nowMicros() > lab.patienceMicros());
+        json.put("live", player.isLive()).put("quiet", player.isLive() && lab.nowMicros() > lab.timeoutMicros());
         json.put("suggestion", KeyClient.suggestion(lab.deployment()));
         writeClient(json);
         json.put("current", player.currentLine(lines())).name("story").begin('[');

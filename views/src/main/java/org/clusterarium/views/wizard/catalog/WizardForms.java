@@ -140,13 +140,13 @@ public final class WizardForms {
 
     private void reshard(ReshardViewModel request) {
         form.node("target", request.target());
-        form.choice("way", List.of(ReshardViewModel.Way.values()), request.way());
+        form.choice("way", List.of(ReshardViewModel.SlotChoice.values()), request.way());
         form.text("number", request.number());
         form.ticks("sources", request.sources(), node -> id(node.address()), form::label);
         form.text("slots", request.slots());
-        form.whenever("number", request.way().map(ReshardViewModel.Way.NUMBER::equals));
-        form.whenever("sources", request.way().map(ReshardViewModel.Way.NUMBER::equals));
-        form.whenever("slots", request.way().map(ReshardViewModel.Way.CHOSEN::equals));
+        form.whenever("number", request.way().map(ReshardViewModel.SlotChoice.NUMBER::equals));
+        form.whenever("sources", request.way().map(ReshardViewModel.SlotChoice.NUMBER::equals));
+        form.whenever("slots", request.way().map(ReshardViewModel.SlotChoice.CHOSEN::equals));
     }
 
     private void rebalance(RebalanceViewModel request) {

@@ -44,8 +44,8 @@ public final class CreateViewModel extends WizardRequest {
     @Override
     protected CompletionStage<Void> leave() {
         List<NodeAddress> typed = words.all(addresses.get());
-        if (typed.size() < ReplicaPlacementPlanner.LEAST_MASTERS) {
-            throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.LEAST_MASTERS, typed.size()));
+        if (typed.size() < ReplicaPlacementPlanner.MIN_MASTERS) {
+            throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.MIN_MASTERS, typed.size()));
         }
         String text = addresses.get();
         Operations operations = subject().orElseThrow().operations();
@@ -93,7 +93,7 @@ public final class CreateViewModel extends WizardRequest {
 
     /** Numbers of replicas for which the servers suffice, ascending. */
     public List<Integer> possibleReplicas() {
-        return IntStream.range(0, Math.max(1, nodes.size() / ReplicaPlacementPlanner.LEAST_MASTERS))
+        return IntStream.range(0, Math.max(1, nodes.size() / ReplicaPlacementPlanner.MIN_MASTERS))
                 .boxed()
                 .toList();
     }

@@ -25,12 +25,12 @@ import org.clusterarium.views.words.Messages;
 
 /** The dialog in which a lab is chosen, over the window. Esc closes it, Enter starts the lab. */
 public final class NewLabView extends StackPane {
-    private static final int MOST_HOSTS = 100;
-    private static final int MOST_MASTERS = 100;
-    private static final int MOST_REPLICAS = 5;
-    private static final int MOST_SENTINELS = 21;
-    private static final int LEAST_MILLIS = 500;
-    private static final int MOST_MILLIS = 60_000;
+    private static final int MAX_HOSTS = 100;
+    private static final int MAX_MASTERS = 100;
+    private static final int MAX_REPLICAS = 5;
+    private static final int MAX_SENTINELS = 21;
+    private static final int MIN_MILLIS = 500;
+    private static final int MAX_MILLIS = 60_000;
     private static final int HIGHEST_SEED = 9_999;
     private static final int FIELD_COLUMNS = 7;
 
@@ -92,14 +92,14 @@ public final class NewLabView extends StackPane {
     }
 
     private void fill() {
-        number("hosts", viewModel.hosts(), 1, MOST_HOSTS);
-        Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MOST_MASTERS);
+        number("hosts", viewModel.hosts(), 1, MAX_HOSTS);
+        Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MAX_MASTERS);
         range(masters).minProperty().bind(viewModel.fewestMasters());
-        number("replicas", viewModel.replicas(), 0, MOST_REPLICAS);
-        Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MOST_SENTINELS);
+        number("replicas", viewModel.replicas(), 0, MAX_REPLICAS);
+        Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MAX_SENTINELS);
         range(sentinels).minProperty().bind(viewModel.fewestSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));
-        field("timeout", spinner(viewModel.timeoutMillis(), LEAST_MILLIS, MOST_MILLIS, LEAST_MILLIS))
+        field("timeout", spinner(viewModel.timeoutMillis(), MIN_MILLIS, MAX_MILLIS, MIN_MILLIS))
                 .textProperty()
                 .bind(viewModel
                         .kind()

@@ -23,13 +23,13 @@ import org.clusterarium.views.words.Messages;
 /** So many slots, or these slots, for one master. */
 public final class ReshardViewModel extends WizardRequest {
     /** How the slots are named. */
-    public enum Way {
+    public enum SlotChoice {
         NUMBER,
         CHOSEN
     }
 
     private final NodeChoice target;
-    private final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NUMBER);
+    private final ObjectProperty<SlotChoice> way = new SimpleObjectProperty<>(SlotChoice.NUMBER);
     private final StringProperty number = new SimpleStringProperty("1000");
     private final StringProperty slots = new SimpleStringProperty("");
     private final Ticks<NodeOption> sources = new Ticks<>(NodeOption::id, this::changed);
@@ -63,7 +63,7 @@ public final class ReshardViewModel extends WizardRequest {
         if (gets.isEmpty()) {
             return missing();
         }
-        return way.get() == Way.NUMBER ? byNumber(looked, gets.get()) : chosen(looked, gets.get());
+        return way.get() == SlotChoice.NUMBER ? byNumber(looked, gets.get()) : chosen(looked, gets.get());
     }
 
     private Supplier<WizardDraft> byNumber(WizardSubject looked, NodeId gets) {
@@ -101,7 +101,7 @@ public final class ReshardViewModel extends WizardRequest {
         return target;
     }
 
-    public ObjectProperty<Way> way() {
+    public ObjectProperty<SlotChoice> way() {
         return way;
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class NotificationsViewModelTest {
     private final CompletableFuture<List<String>> trial = new CompletableFuture<>();
-    private Notifications.Channels used = Notifications.Channels.USUAL;
+    private Notifications.Channels used = Notifications.Channels.DEFAULT;
     private final NotificationsViewModel dialog = new NotificationsViewModel(
             new Notifications() {
                 @Override

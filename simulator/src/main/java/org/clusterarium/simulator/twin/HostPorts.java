@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Ports of one simulated host: containers of one machine may all announce the same. */
-final class Places {
+final class HostPorts {
     static final String SPREAD_ALREADY =
             "No replica can be moved away from its master: all are on other hosts already, or there is no other host";
 
@@ -19,7 +19,7 @@ final class Places {
     private final Host host;
     private final Set<Integer> taken = new LinkedHashSet<>();
 
-    Places(Host host) {
+    HostPorts(Host host) {
         this.host = host;
     }
 

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.clusterarium.simulator.survival.Sighting.Answer;
 
 /** Says why an application cannot be tested, and what to change. */
-public final class Idleness {
+public final class IdleApplication {
     private static final int LAST_LINES = 8;
 
-    private Idleness() {}
+    private IdleApplication() {}
 
     /**
      * @param seen since the application started, or since the last fault

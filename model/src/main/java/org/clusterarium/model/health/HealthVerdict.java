@@ -11,4 +11,4 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
  * @param isOperating whether an operation of this program is under way
  * @param silentSince when the last answer came, by the clock of the deployment; empty while servers answer
  */
-public record Standing(Health health, Allowance allowance, boolean isOperating, OptionalLong silentSince) {}
+public record HealthVerdict(Health health, Allowance allowance, boolean isOperating, OptionalLong silentSince) {}

@@ -8,7 +8,7 @@ import org.clusterarium.views.fleet.FleetRow;
 import org.clusterarium.views.fleet.FleetView;
 
 /** Where the page of all deployments leads. */
-record FleetWays(WindowViewModel window, ConnectionDialogs dialogs) implements FleetView.Ways {
+record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implements FleetView.Navigation {
     @Override
     public void open(FleetRow row) {
         row.deployment().ifPresentOrElse(window::watch, () -> row.settings().ifPresent(dialogs::openSaved));

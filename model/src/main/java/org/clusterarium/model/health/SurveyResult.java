@@ -19,18 +19,18 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param strayKeys keys that are not where clients look for them; what an earlier look found if this one has not counted keys
  * @param repair what a plan could repair; empty outside a cluster
  */
-public record Examination(
+public record SurveyResult(
         ClusterSurvey survey, boolean hasCountedKeys, List<Finding> strayKeys, Optional<Repair> repair) {
     /** A plan and the look at the cluster that it was made from. */
     public record Repair(FixPlan fix, ClusterSurvey survey) {}
 
     /** @param before keys that an earlier look found, for a look that has not counted any */
-    public static Examination of(ClusterSurvey survey, boolean hasCountedKeys, List<Finding> before) {
+    public static SurveyResult of(ClusterSurvey survey, boolean hasCountedKeys, List<Finding> before) {
         if (!survey.picture().topology().has(Capability.SLOTS)) {
-            return new Examination(survey, hasCountedKeys, List.of(), Optional.empty());
+            return new SurveyResult(survey, hasCountedKeys, List.of(), Optional.empty());
         }
         FixRequest request = new FixRequest(survey.observation(), survey.holdings(), Set.of());
-        return new Examination(
+        return new SurveyResult(
                 survey,
                 hasCountedKeys,
                 hasCountedKeys ? FixPlanner.strayKeys(survey.observation(), survey.holdings()) : before,
@@ -38,8 +38,8 @@ public record Examination(
     }
 
     /** Takes a survey only for a verdict, and plans no repair. */
-    public static Examination brief(ClusterSurvey survey) {
-        return new Examination(survey, false, List.of(), Optional.empty());
+    public static SurveyResult brief(ClusterSurvey survey) {
+        return new SurveyResult(survey, false, List.of(), Optional.empty());
     }
 
     /** Whether a new look would be likely to find the same: equal views are the same objects in the live timeline. */
