@@ -103,7 +103,9 @@ final class BackupCommands {
             BackupScan.Result found = BackupScan.of(Path.of(words.getFirst()));
             int databases = ImportPlanner.databases(cluster.survey().observation());
             RestorePlanner.RestoreFacts facts = NodeReaders.ask(
-                    cluster.connection().gateway().forPolling(), cluster.picture().topology(), found.content());
+                    cluster.connection().gateway().forPolling(),
+                    cluster.picture().topology(),
+                    found.content());
             Plan plan = RestorePlanner.plan(cluster.picture(), facts, databases, skipModules);
             return cluster.with(
                     plan,

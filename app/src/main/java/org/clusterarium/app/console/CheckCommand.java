@@ -1,13 +1,8 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.app.operation.run.StoredFactsReader;
-import org.clusterarium.model.health.HealthEvidence;
-import org.clusterarium.model.health.HealthRules;
-import org.clusterarium.model.plan.StoredFacts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,27 +11,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.clusterarium.app.operation.run.JournalFile;
+import org.clusterarium.app.operation.run.StoredFactsReader;
 import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.model.check.BestPracticeCheck;
-import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.Membership;
-import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.StoredFacts;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -76,7 +66,8 @@ final class CheckCommand extends ServerCommand {
         if (connection.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
             StoredFactsReader.AbsentReplicas absent = connection
                     .storedFacts(environment.knownServers())
-                    .absentReplicas(connection.addresses(), !connection.sentinels().isEmpty());
+                    .absentReplicas(
+                            connection.addresses(), !connection.sentinels().isEmpty());
             connection = absent.cutOff().isEmpty() ? connection : connection.with(absent.cutOff());
             missing = absent.silent();
         }
@@ -109,7 +100,12 @@ final class CheckCommand extends ServerCommand {
         FindingWords words =
                 FindingWords.ofAddresses(topology, connection.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
-                        HealthRules.findings(evidence), troubles, topology, connection.gateway().routes(), allowance, words)
+                        HealthRules.findings(evidence),
+                        troubles,
+                        topology,
+                        connection.gateway().routes(),
+                        allowance,
+                        words)
                 .after(check.firstFindings());
         console.tell(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),

@@ -1,7 +1,5 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.app.storage.KnownServers;
-import org.clusterarium.app.operation.run.StoredFactsReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.run.StoredFactsReader;
 import org.clusterarium.app.servers.NodeSecret;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
 import org.clusterarium.app.servers.ServerGateway;
@@ -22,6 +21,7 @@ import org.clusterarium.app.servers.survey.Survey;
 import org.clusterarium.app.servers.survey.Survey.MappedSurvey;
 import org.clusterarium.app.servers.survey.Survey.ReaderContext;
 import org.clusterarium.app.servers.survey.WallClock;
+import org.clusterarium.app.storage.KnownServers;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;

@@ -19,7 +19,6 @@ import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RemoveNodePlanner;

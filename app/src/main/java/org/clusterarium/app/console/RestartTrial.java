@@ -1,21 +1,17 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.app.operation.VirtualStepTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.PriorityQueue;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.operation.OperationContext;
-import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.VirtualStepTime;
 import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.operation.run.OperationRunner;
@@ -56,6 +52,7 @@ public final class RestartTrial implements OperationListener {
     private static final long SECOND = 1_000_000;
     /** How long a node is away during a restart, in microseconds. */
     private static final long AWAY = 2 * SECOND;
+
     private static final long VERIFICATION = 2 * SECOND;
 
     private final VirtualLab lab;

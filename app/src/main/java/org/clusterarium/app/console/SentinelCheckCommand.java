@@ -1,30 +1,21 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.app.operation.run.StoredFactsReader;
-import org.clusterarium.model.health.HealthEvidence;
-import org.clusterarium.model.health.HealthRules;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.plan.StoredFacts;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.app.operation.run.StoredFactsReader;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.HealthCheck;
-import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.plan.StoredFacts;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.operation.Confirmation;
@@ -65,7 +56,8 @@ final class SentinelCheckCommand extends ServerCommand {
         }
         SentinelStatus status = new SentinelStatus(check.sentinels(), console);
         ClusterTopology servers = connection.views().isEmpty() ? ClusterTopology.EMPTY : connection.topology();
-        evidence.with(new StoredFacts(StoredFactsReader.openJournals(environment.journals(console), servers), List.of()));
+        evidence.with(
+                new StoredFacts(StoredFactsReader.openJournals(environment.journals(console), servers), List.of()));
         FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),
@@ -125,7 +117,8 @@ final class SentinelCheckCommand extends ServerCommand {
         @Override
         int run() throws IOException {
             Connection connection = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
-            SentinelStatus status = new SentinelStatus(SettledCheck.once(connection).sentinels(), console);
+            SentinelStatus status =
+                    new SentinelStatus(SettledCheck.once(connection).sentinels(), console);
             console.tell(() -> status.document(null), status::print);
             return 0;
         }

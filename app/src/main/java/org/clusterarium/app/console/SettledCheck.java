@@ -1,18 +1,18 @@
 package org.clusterarium.app.console;
 
-import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.health.HealthEvidence;
-import org.clusterarium.model.health.HealthRules;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.check.ServerFinding;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerFinding;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.SentinelReports;
 
 /**
  * Surveys a deployment for a command, and again for a few seconds while something is found that may pass. Blocks.
@@ -37,7 +37,8 @@ record SettledCheck(
         return settled(
                 connection,
                 SENTINELS_SETTLING_NANOS,
-                check -> check.finds(any -> true) || !check.connection.troubles().isEmpty());
+                check ->
+                        check.finds(any -> true) || !check.connection.troubles().isEmpty());
     }
 
     /** Surveys once. */

@@ -57,10 +57,11 @@ final class DeploymentRecorder {
         /** The figures of a node since earlier readings. Its commands are those of other clients. */
         Map<Metric, Long> figures(NodeId node, Readings before) {
             long micros = timeMicros - before.timeMicros;
-            Map<Metric, Long> figures =
-                    Metric.figures(before.nodes.getOrDefault(node, Map.of()), nodes.getOrDefault(node, Map.of()), micros);
+            Map<Metric, Long> figures = Metric.figures(
+                    before.nodes.getOrDefault(node, Map.of()), nodes.getOrDefault(node, Map.of()), micros);
             long own = ownCommands.getOrDefault(node, 0L) - before.ownCommands.getOrDefault(node, 0L);
-            figures.computeIfPresent(Metric.COMMANDS, (metric, all) -> Math.max(0, all - Math.round(own * 1e6 / micros)));
+            figures.computeIfPresent(
+                    Metric.COMMANDS, (metric, all) -> Math.max(0, all - Math.round(own * 1e6 / micros)));
             return figures;
         }
     }

@@ -1,34 +1,31 @@
 package org.clusterarium.app.fleet;
 
-import org.clusterarium.model.health.Monitor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.StatusLog;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.incident.IncidentTracker;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** One deployment with its judge. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may ask for the status. */

@@ -266,7 +266,8 @@ public final class ServerCapabilities {
     /** Keys, or a copy of all data, go from the one to the other. */
     private record Route(NodeId source, NodeId target) {}
 
-    private static Map<NodeId, ServerFeatures> ask(OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
+    private static Map<NodeId, ServerFeatures> ask(
+            OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
         Map<NodeId, CompletableFuture<List<NodeReply>>> asked = new TreeMap<>();
         routes.flatMap(way -> Stream.of(way.source(), way.target()))
                 .forEach(node -> asked.computeIfAbsent(

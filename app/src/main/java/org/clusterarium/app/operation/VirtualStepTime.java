@@ -1,11 +1,11 @@
 package org.clusterarium.app.operation;
 
-import java.util.concurrent.BlockingQueue;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
 import java.util.PriorityQueue;
-import org.clusterarium.simulator.virtual.VirtualLab;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.operation.OperationContext.StepTime;
+import org.clusterarium.simulator.virtual.VirtualLab;
 
 /** The time of a simulation for the steps of an operation. It passes only while the runner waits. For one thread at a time. */
 public final class VirtualStepTime implements StepTime {

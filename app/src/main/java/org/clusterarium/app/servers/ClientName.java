@@ -2,9 +2,9 @@ package org.clusterarium.app.servers;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import java.util.Set;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 
 /** Names each connection of this program, so that CLIENT LIST and the slow log show whose it is. A server that refuses the name is used all the same. */
@@ -12,10 +12,11 @@ final class ClientName {
     private static final String NAME = "clusterarium";
 
     /** HELLO needs no right of an ACL, unlike CLIENT SETNAME. Servers before 7.2 do not know the second command. */
-    static final List<NodeCommand> COMMANDS =
-            List.of(NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
+    static final List<NodeCommand> COMMANDS = List.of(
+            NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
 
-    private static final Set<TroubleKind> TURNED_AWAY = Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
+    private static final Set<TroubleKind> TURNED_AWAY =
+            Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
 
     private ClientName() {}
 

@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers;
 
-import org.clusterarium.model.deployment.CommandPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -15,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.clusterarium.app.servers.DataSource.KeyWriter;
 import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;

@@ -210,9 +210,9 @@ final class LettuceTransport implements Transport {
                 .map(usual -> require(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
                 .orElse(done)
                 .thenCompose(wanted -> secrets.confirmedFor(node))
-                .thenCompose(
-                        secret -> secret.map(known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
-                                .orElse(done));
+                .thenCompose(secret -> secret.map(
+                                known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
+                        .orElse(done));
     }
 
     private interface ReplyCheck {

@@ -97,8 +97,7 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
             case NodeReply.Text text -> new Outcome(true, text.bytes().length + " bytes", durationMicros);
             case NodeReply.Int whole -> new Outcome(true, Long.toString(whole.value()), durationMicros);
             case NodeReply.Nil nothing -> new Outcome(true, "(nil)", durationMicros);
-            case NodeReply.Array sequence ->
-                new Outcome(true, sequence.items().size() + " items", durationMicros);
+            case NodeReply.Array sequence -> new Outcome(true, sequence.items().size() + " items", durationMicros);
         };
     }
 

@@ -101,9 +101,7 @@ public final class RelayCommands {
                 toTarget.word(key);
                 // as MIGRATE does: what has less than a millisecond left shall not live for ever
                 toTarget.word(
-                        life instanceof NodeReply.Int left
-                                ? bytes(Long.toString(Math.max(1, left.value())))
-                                : FOREVER);
+                        life instanceof NodeReply.Int left ? bytes(Long.toString(Math.max(1, left.value()))) : FOREVER);
                 toTarget.word(dump);
                 copied.add(key);
             }

@@ -2,13 +2,13 @@ package org.clusterarium.app.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.topology.AddressId;
 import java.util.Map;
+import org.clusterarium.app.fleet.DeploymentRecorder.Readings;
 import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
-import org.clusterarium.app.fleet.DeploymentRecorder.Readings;
 
 class DeploymentRecorderTest {
     private static final NodeId NODE = AddressId.of(new NodeAddress("127.0.0.1", 6379, 0));

@@ -73,7 +73,8 @@ class SeveralMastersTest {
         DeploymentStatus status = after(3);
 
         assertThat(status.state()).isEqualTo(HealthState.OUTAGE);
-        assertThat(status.sinceMicros()).isEqualTo(status.lastIncident().orElseThrow().startMicros());
+        assertThat(status.sinceMicros())
+                .isEqualTo(status.lastIncident().orElseThrow().startMicros());
     }
 
     private MasterReport master(int number) {

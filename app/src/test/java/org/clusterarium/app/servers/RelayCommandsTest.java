@@ -60,9 +60,7 @@ class RelayCommandsTest {
         assertThat(copied(list("A", new NodeReply.Int(0), new NodeReply.Nil(), "B", "C")))
                 .as("what is about to expire shall not live for ever")
                 .startsWith("3 RESTORE-ASKING a 1 <A> ");
-        assertThat(copied(new NodeReply.Nil()))
-                .as("the values were too much")
-                .isEqualTo("0 ");
+        assertThat(copied(new NodeReply.Nil())).as("the values were too much").isEqualTo("0 ");
         assertThat(copied(new NodeReply.Error("NOPERM"))).isEqualTo("0 ");
     }
 

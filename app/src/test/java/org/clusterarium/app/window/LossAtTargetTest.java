@@ -79,8 +79,7 @@ class LossAtTargetTest {
                     .isOne();
 
             assertThat(commands.said()).contains("[STOPPED]", address(cluster, 1) + " has evicted keys");
-            assertThat(cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", "1"))
-                    .isEqualTo(new NodeReply.Int(KEYS_PER_SLOT));
+            assertThat(cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", "1")).isEqualTo(new NodeReply.Int(KEYS_PER_SLOT));
         }
     }
 

@@ -2,60 +2,59 @@ package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
-import org.clusterarium.views.moment.AnswerTimes;
-import java.util.concurrent.atomic.AtomicReference;
-import org.clusterarium.app.storage.Audits;
-import java.util.function.BiConsumer;
-import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.topology.ClusterTopology;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.app.servers.remote.Connector;
-import org.clusterarium.app.fleet.FleetWatch;
-import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
-import org.clusterarium.views.doctor.HealthViewModel;
-import java.io.IOException;
-import org.clusterarium.app.operation.run.JournalFile;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.topology.NodeId;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import org.clusterarium.model.operation.OperationEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.fleet.FleetWatch;
+import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.operation.run.OperationService;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.clusterarium.model.plan.Plan;
-import java.util.Queue;
+import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.servers.GatewayOptions.Tunnel;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.app.servers.ServerGateway;
+import org.clusterarium.app.servers.remote.Connector;
+import org.clusterarium.app.servers.remote.RemoteSession;
+import org.clusterarium.app.storage.Audits;
+import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
-import org.clusterarium.app.servers.remote.RemoteSession;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
-import org.clusterarium.app.servers.ServerGateway;
-import java.util.Set;
-import java.util.stream.Stream;
+import org.clusterarium.model.text.WireNames;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.doctor.HealthViewModel;
+import org.clusterarium.views.moment.AnswerTimes;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-import org.clusterarium.app.servers.GatewayOptions.Tunnel;
-import java.io.UncheckedIOException;
-import org.clusterarium.model.text.WireNames;
-import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.Health;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.operation.Operation;
-import org.clusterarium.app.support.Eventually;
-import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code cluster check}, the collector and the window find the same on real servers, when each of them sees the servers for the first time. */
 @Tag("slow")
@@ -87,14 +86,27 @@ class SameVerdictTest {
                 state("a migrating slot", "SlotOpen", (test, sick) -> sick.migrating(sick.fullSlot(0), 0, 1)),
                 state("an importing slot", "SlotOpen", (test, sick) -> sick.importing(sick.fullSlot(0), 1, 0)),
                 state("a stopped reshard", "OperationUnfinished", SameVerdictTest::stopReshard),
-                state("a dead replica", "NodeFailed", (test, sick) -> sick.cluster.server(3).kill()),
-                state("a dead master", "SlotsOfFailedOwner", (test, sick) -> sick.cluster.server(2).kill()),
-                state("a setting that differs", "ConfigurationDiffers", (test, sick) -> sick.must(1, "CONFIG", "SET", "cluster-node-timeout", "9000")),
-                state("too few replicas", "TooFewReplicas", (test, sick) -> sick.must(2, "CONFIG", "SET", "min-replicas-to-write", "1")),
+                state(
+                        "a dead replica",
+                        "NodeFailed",
+                        (test, sick) -> sick.cluster.server(3).kill()),
+                state(
+                        "a dead master",
+                        "SlotsOfFailedOwner",
+                        (test, sick) -> sick.cluster.server(2).kill()),
+                state(
+                        "a setting that differs",
+                        "ConfigurationDiffers",
+                        (test, sick) -> sick.must(1, "CONFIG", "SET", "cluster-node-timeout", "9000")),
+                state(
+                        "too few replicas",
+                        "TooFewReplicas",
+                        (test, sick) -> sick.must(2, "CONFIG", "SET", "min-replicas-to-write", "1")),
                 state("full memory", "MemoryFull", (test, sick) -> sick.must(0, "CONFIG", "SET", "maxmemory", "1")));
     }
 
-    private static Named<ClusterState> state(String name, String kind, BiConsumer<SameVerdictTest, DamagedCluster> damage) {
+    private static Named<ClusterState> state(
+            String name, String kind, BiConsumer<SameVerdictTest, DamagedCluster> damage) {
         return Named.of(name, new ClusterState(kind, damage));
     }
 
@@ -114,20 +126,29 @@ class SameVerdictTest {
     private static Stream<Named<PairState>> pairStates() {
         return Stream.of(
                 Named.of("no damage", new PairState("NoAutomaticFailover", (master, replica) -> {})),
-                Named.of("a replica that is gone", new PairState("ReplicaMissing", (master, replica) -> replica.kill())),
+                Named.of(
+                        "a replica that is gone", new PairState("ReplicaMissing", (master, replica) -> replica.kill())),
                 Named.of("a replica that cannot log in", new PairState("ReplicaLinkDown", (master, replica) -> {
                     send(replica, "CONFIG", "SET", "masterauth", "wrong");
                     send(master, "CLIENT", "KILL", "TYPE", "replica");
                 })),
-                Named.of("too few replicas", new PairState("TooFewReplicas", (master, replica) -> send(master, "CONFIG", "SET", "min-replicas-to-write", "2"))),
-                Named.of("full memory", new PairState("MemoryFull", (master, replica) -> send(master, "CONFIG", "SET", "maxmemory", "1"))));
+                Named.of(
+                        "too few replicas",
+                        new PairState(
+                                "TooFewReplicas",
+                                (master, replica) -> send(master, "CONFIG", "SET", "min-replicas-to-write", "2"))),
+                Named.of(
+                        "full memory",
+                        new PairState(
+                                "MemoryFull", (master, replica) -> send(master, "CONFIG", "SET", "maxmemory", "1"))));
     }
 
     @ParameterizedTest
     @MethodSource("pairStates")
     void forAMasterWithAReplica(PairState state) {
         try (RealRedis master = RealRedis.start("--repl-diskless-sync-delay", "0");
-                RealRedis replica = RealRedis.start("--replicaof", "127.0.0.1", "" + master.address().port())) {
+                RealRedis replica = RealRedis.start(
+                        "--replicaof", "127.0.0.1", "" + master.address().port())) {
             Eventually.isTrue("the replica follows", () -> replica.log().contains("Finished with success"));
             // the program remembers from this check that the two belong together
             check(master);
@@ -139,14 +160,17 @@ class SameVerdictTest {
 
     private static void send(RealRedis server, String name, String... arguments) {
         try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.REMOTE)) {
-            assertThat(admin.ask(server.address(), NodeCommand.of(name, arguments)).isOk()).isTrue();
+            assertThat(admin.ask(server.address(), NodeCommand.of(name, arguments))
+                            .isOk())
+                    .isTrue();
         }
     }
 
     /** Leaves the journal of a reshard whose process died when its first step had begun. */
     private void stopReshard(DamagedCluster sick) {
         ClusterTopology now = sick.view(0);
-        Plan plan = ReshardPlanner.plan(ClusterPicture.of(now), new ReshardRequest.Number(new NodeId(sick.id(1)), 10, List.of()));
+        Plan plan = ReshardPlanner.plan(
+                ClusterPicture.of(now), new ReshardRequest.Number(new NodeId(sick.id(1)), 10, List.of()));
         Operation operation = OperationJournals.prepare(plan, now, Operation.DEFAULT_SLOTS_PER_STEP);
         try (JournalFile journal = new OperationJournals(journals(), problem -> {}).begin(operation)) {
             journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
@@ -173,7 +197,9 @@ class SameVerdictTest {
             Window window = new Window(ofWindow);
             Eventually.isTrue(() -> "command, collector and window agree: " + seen, () -> {
                 Optional<Verdict> command = Optional.of(check(seed));
-                Optional<Verdict> collected = collector.now().stream().findFirst().map(status -> Verdict.of(status.standing().health()));
+                Optional<Verdict> collected = collector.now().stream()
+                        .findFirst()
+                        .map(status -> Verdict.of(status.standing().health()));
                 seen.set(List.of(command, collected, window.verdict()));
                 return Set.copyOf(seen.get()).size() == 1;
             });

@@ -67,8 +67,7 @@ final class JsonLibrary {
                 .with("encode", this::encode)
                 .with(
                         "decode",
-                        args -> new JsonDecoder(
-                                        args, Math.min(decodeDepth.value, MAX_DEPTH), decodesInvalid.value == 1)
+                        args -> new JsonDecoder(args, Math.min(decodeDepth.value, MAX_DEPTH), decodesInvalid.value == 1)
                                 .decode())
                 .with("encode_max_depth", args -> encodeDepth.number(args, 1, 1, most))
                 .with("decode_max_depth", args -> decodeDepth.number(args, 1, 1, most))

@@ -1,25 +1,25 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.plan.FixPlanner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.topology.NodeId;
 import java.util.Optional;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.observe.SentinelViews;
-import org.clusterarium.model.plan.StoredFacts;
-import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.StoredFacts;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.Timeline;
 
 /**
  * All that a verdict about a deployment may rest on. The command line, the window and the collector fill in what they have, and {@link HealthRules} judges

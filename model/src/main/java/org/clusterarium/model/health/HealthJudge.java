@@ -1,7 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.plan.ClusterSurvey;
-import java.util.concurrent.TimeUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,31 +7,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
-import org.clusterarium.model.check.WriteCheck;
-import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.trace.LastingFaults;
-import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.watch.Deployment;
 
 /**

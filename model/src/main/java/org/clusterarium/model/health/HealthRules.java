@@ -1,21 +1,21 @@
 package org.clusterarium.model.health;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.clusterarium.model.check.BestPracticeCheck;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
-import org.clusterarium.model.trace.LastingFaults;
-import java.util.List;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerFinding;
-import java.util.Set;
 import org.clusterarium.model.check.SnapshotCheck;
+import org.clusterarium.model.check.WriteCheck;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
-import java.util.TreeSet;
-import org.clusterarium.model.check.WriteCheck;
 
 /** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
 public final class HealthRules {
@@ -23,8 +23,8 @@ public final class HealthRules {
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
     public static List<Finding> findings(HealthEvidence evidence) {
-        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
-                ofServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
+        List<Finding> findings = new ArrayList<>(
+                WriteCheck.withRefusals(ofServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
         evidence.polled.ifPresent(polled -> refine(findings, polled));
         findings.addAll(ofFiles(evidence));
         findings.addAll(evidence.strayKeys);
@@ -74,7 +74,8 @@ public final class HealthRules {
             // one picture does not tell who reported a failure
             case Finding.NodeFailed down when polled.isOnePicture() -> new Finding.NodeFailed(down.node(), List.of());
             // a master that has restarted does not remember its replica, and a replay has no survey
-            case Finding.SeveralMasters several when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
+            case Finding.SeveralMasters several
+            when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
                 new Finding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
             // the last survey is seconds old, and the picture counts the silence itself

@@ -130,7 +130,8 @@ public final class MasterScope {
 
     private static boolean isOutage(IncidentFact fact) {
         return fact instanceof IncidentFact.WritesRefused
-                || (fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE);
+                || (fact instanceof IncidentFact.NewFinding found
+                        && found.finding().state() == HealthState.OUTAGE);
     }
 
     private boolean isConcernedBy(Object findingOrFact) {

@@ -1,19 +1,19 @@
 package org.clusterarium.model.health;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
 import java.util.concurrent.Executor;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.check.Finding;
-import java.util.List;
-import java.util.Optional;
-import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.watch.SharedSurveys;
-import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SnapshotCheck;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.SharedSurveys;
 
 /**
  * Decides when the servers of one deployment are surveyed, and hands each result to its {@link HealthJudge}. The window and the collector follow this one
@@ -123,7 +123,8 @@ public final class Monitor {
     }
 
     private boolean takeResult() {
-        CompletableFuture<SurveyResult> ended = pending.filter(CompletableFuture::isDone).orElse(null);
+        CompletableFuture<SurveyResult> ended =
+                pending.filter(CompletableFuture::isDone).orElse(null);
         if (ended == null) {
             return false;
         }
@@ -144,7 +145,8 @@ public final class Monitor {
             return false;
         }
         boolean isFirst = judge.latest().isEmpty() && failure.isEmpty() || !hasSeenServers && isAnswering(now);
-        return isFirst || sinceSurveyMicros >= MIN_PAUSE_MICROS && sinceSurveyMicros >= pauseMicros(now, state, isAttended);
+        return isFirst
+                || sinceSurveyMicros >= MIN_PAUSE_MICROS && sinceSurveyMicros >= pauseMicros(now, state, isAttended);
     }
 
     private long pauseMicros(DeploymentSnapshot now, HealthState state, boolean isAttended) {
@@ -156,7 +158,10 @@ public final class Monitor {
         return switch (state) {
             case HEALTHY -> CALM_PAUSE_MICROS;
             // each survey counts known stray keys again
-            case AT_RISK -> !strayKeys.isEmpty() ? CALM_PAUSE_MICROS : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
+            case AT_RISK ->
+                !strayKeys.isEmpty()
+                        ? CALM_PAUSE_MICROS
+                        : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
             case OUTAGE, UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
         };
     }

@@ -1,10 +1,10 @@
 package org.clusterarium.model.health;
 
-import java.util.Set;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -66,7 +66,8 @@ public final class StatusLog {
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
             // the verdict comes seconds after the failure that began the trouble
-            boolean begins = next != HealthState.HEALTHY && state.filter(UNTROUBLED::contains).isPresent();
+            boolean begins = next != HealthState.HEALTHY
+                    && state.filter(UNTROUBLED::contains).isPresent();
             long earliest = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
             sinceMicros = incidents.stream()
                     .filter(incident -> begins && incident.endMicros().isEmpty() && incident.startMicros() > earliest)

@@ -108,9 +108,8 @@ public final class KeyPlaces {
         }
 
         private int afterKeyword(List<String> words) {
-            String keyword = begin.getOrDefault("keyword", new NodeReply.Nil())
-                    .name()
-                    .orElse("");
+            String keyword =
+                    begin.getOrDefault("keyword", new NodeReply.Nil()).name().orElse("");
             int from = number(begin, "startfrom", 1);
             for (int i = from < 0 ? words.size() + from : from; i > 0 && i < words.size(); i += from < 0 ? -1 : 1) {
                 if (words.get(i).equalsIgnoreCase(keyword)) {

@@ -57,7 +57,8 @@ final class SentinelFailover {
 
     /** The replica that Sentinels would choose among some. */
     Optional<ClusterNode> heir(ClusterPicture picture, Predicate<ClusterNode> filter) {
-        return Stream.concat(group.promotableReplicas().stream().map(ReplicaReport::instance), Stream.of(group.instance()))
+        return Stream.concat(
+                        group.promotableReplicas().stream().map(ReplicaReport::instance), Stream.of(group.instance()))
                 .map(SentinelFailover::idOf)
                 .filter(id -> !id.equals(former))
                 .flatMap(id -> picture.topology().node(id).stream())

@@ -79,7 +79,8 @@ public record FailoverOutlook(
         boolean isUnderWay = opinions.stream()
                 .map(one -> one.master().failoverState())
                 .anyMatch(state -> !state.isEmpty()
-                        && !(BEFORE_CHOICE.contains(state) && master.promotableReplicas().isEmpty()));
+                        && !(BEFORE_CHOICE.contains(state)
+                                && master.promotableReplicas().isEmpty()));
         Map<NodeAddress, ReplicaFitness> unfit = new LinkedHashMap<>();
         for (ReplicaReport replica : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(replica, master);

@@ -1,8 +1,8 @@
 package org.clusterarium.model.topology;
 
-import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +41,8 @@ public final class ShardNumbering {
     public ShardNumbering next(ClusterTopology topology) {
         List<ClusterNode> owners = topology.masters().stream()
                 .filter(topology::isServing)
-                .sorted(Comparator.comparingInt(ShardNumbering::largestRangeStart).thenComparing(ClusterNode.BY_LOWEST_SLOT))
+                .sorted(Comparator.comparingInt(ShardNumbering::largestRangeStart)
+                        .thenComparing(ClusterNode.BY_LOWEST_SLOT))
                 .toList();
         Map<NodeId, Integer> next = new TreeMap<>();
         heirs(owners).forEach((number, heir) -> next.put(heir.id(), number));

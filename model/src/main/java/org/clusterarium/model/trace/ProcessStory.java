@@ -18,7 +18,10 @@ final class ProcessStory {
     static Optional<StoryStepBuilder> stopped(TraceEvent.ProcessChanged end, Timeline timeline) {
         long time = end.timeMicros();
         DeploymentSnapshot then = timeline.snapshotAt(time);
-        boolean isServing = then.topology().node(end.node()).filter(then.topology()::isServing).isPresent();
+        boolean isServing = then.topology()
+                .node(end.node())
+                .filter(then.topology()::isServing)
+                .isPresent();
         return then.hosts().stream()
                 .filter(host -> host.nodes().contains(end.node()))
                 .map(host -> host.host().name())

@@ -1,6 +1,5 @@
 package org.clusterarium.model.trace;
 
-import org.clusterarium.model.topology.ClusterTopology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -224,7 +224,10 @@ final class StoryBuilder {
         ClusterTopology then = timeline.snapshotAt(micros).topology();
         return then.assignedSlots().equals(SlotSet.ALL)
                 && then.owners().stream().noneMatch(owner -> shard.equals(shardOf.getOrDefault(owner.id(), owner.id())))
-                && shards.getOrDefault(shard, Optional.empty()).map(then::slotsOf).orElse(SlotSet.EMPTY).isEmpty();
+                && shards.getOrDefault(shard, Optional.empty())
+                        .map(then::slotsOf)
+                        .orElse(SlotSet.EMPTY)
+                        .isEmpty();
     }
 
     private void hit(NodeId node, boolean killed) {

@@ -1,12 +1,12 @@
 package org.clusterarium.model.watch;
 
-import org.clusterarium.model.plan.ClusterSurvey;
-import java.util.concurrent.CompletableFuture;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.operation.Operations;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
 
 /** The latest survey of one deployment. All monitors of the deployment share it, so a second monitor costs the servers nothing. Thread-safe. */
 public final class SharedSurveys {

@@ -177,8 +177,7 @@ class CommandPolicyTest {
     private static List<String> shown(String line, String... items) {
         List<NodeReply> reply =
                 Stream.of(items).<NodeReply>map(NodeReply.Text::of).toList();
-        return SecretParameters.masked(
-                        List.of(new NodeReply.Array(reply)), List.of(command(line)), new SecretLabels())
+        return SecretParameters.masked(List.of(new NodeReply.Array(reply)), List.of(command(line)), new SecretLabels())
                 .getFirst()
                 .items()
                 .stream()

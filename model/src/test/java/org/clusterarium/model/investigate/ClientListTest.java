@@ -13,10 +13,7 @@ class ClientListTest {
     private static ClientSample sample(String calls, String... clients) {
         return ClientSample.parse(
                 NODE,
-                List.of(
-                        new NodeReply.Int(1),
-                        NodeReply.Text.of(calls),
-                        NodeReply.Text.of(String.join("\n", clients))));
+                List.of(new NodeReply.Int(1), NodeReply.Text.of(calls), NodeReply.Text.of(String.join("\n", clients))));
     }
 
     @Test

@@ -69,8 +69,8 @@ class HotKeysTest {
                         id=2 addr=10.0.0.8:1 name=shop flags=N
                         """));
 
-        HotKeys keys =
-                new HotKeys(HotKeys.Method.MONITOR, HotKey.of(NODE, sample(100, 10_000), Duration.ofSeconds(1), clients));
+        HotKeys keys = new HotKeys(
+                HotKeys.Method.MONITOR, HotKey.of(NODE, sample(100, 10_000), Duration.ofSeconds(1), clients));
 
         assertThat(keys.hottest()).get().satisfies(key -> {
             assertThat(key.name()).isEqualTo("cart:1");

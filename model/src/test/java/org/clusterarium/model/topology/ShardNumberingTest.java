@@ -38,7 +38,8 @@ class ShardNumberingTest {
     void aFewMovedSlotsDoNotChangeTheOrderAtTheNextStart() {
         SlotSet given = SlotSet.of(new SlotRange(0, 130));
         ClusterTopology resharded = new ClusterTopology(
-                Shape.CLUSTER, List.of(master(M1, SLOTS1.minus(given)), master(M2, SLOTS2), master(M3, SLOTS3.plus(given))));
+                Shape.CLUSTER,
+                List.of(master(M1, SLOTS1.minus(given)), master(M2, SLOTS2), master(M3, SLOTS3.plus(given))));
 
         assertThat(numbers(ShardNumbering.EMPTY.next(resharded))).startsWith(0, 1, 2);
     }

@@ -91,8 +91,8 @@ final class FaultPlayer {
     /** Returns the masters with their slots, when all servers are ready for the next fault. */
     Map<String, SlotSet> awaitHealth() {
         if (!logbook.await(timeout, () -> roles.whyNotReady().isEmpty())) {
-            throw new LabTestException(
-                    "The servers of the lab did not settle: " + roles.whyNotReady().orElse("they were too slow") + ".");
+            throw new LabTestException("The servers of the lab did not settle: "
+                    + roles.whyNotReady().orElse("they were too slow") + ".");
         }
         return roles.masters(List.of());
     }

@@ -71,7 +71,8 @@ public final class LabTest implements AutoCloseable {
     }
 
     public Endpoints endpoints() {
-        return new Endpoints(roles.discoveryServers().stream().map(Server::announced).toList(), roles.masterName());
+        return new Endpoints(
+                roles.discoveryServers().stream().map(Server::announced).toList(), roles.masterName());
     }
 
     /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */

@@ -6,9 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.clusterarium.simulator.network.SimulatedConnection.Addresses;
 import org.clusterarium.simulator.network.SimulatedConnection.Half;
 import org.clusterarium.simulator.network.SimulatedConnection.Side;
-import org.clusterarium.simulator.network.SimulatedConnection.Addresses;
 
 /**
  * Hosts joined by TCP connections in virtual time. It never loses a payload of a living connection: loss is a delay, as TCP makes

@@ -66,7 +66,11 @@ final class ReplicationCopier {
         List<ReplicationTwin.Monitor> monitors =
                 reports.masterNames().stream().map(this::monitor).toList();
         return new ReplicationTwin(
-                places.values().stream().map(HostPorts::host).toList(), servers, sentinels, monitors, Twin.version(shown));
+                places.values().stream().map(HostPorts::host).toList(),
+                servers,
+                sentinels,
+                monitors,
+                Twin.version(shown));
     }
 
     /** Without them the successor and the time of a failover would be a guess. */

@@ -135,7 +135,8 @@ class AnalysisTest {
 
     @Test
     void anApplicationThatCannotBeTestedLearnsWhy() {
-        assertThat(IdleApplication.of(List.of(), 45_000, "a:1")).contains("within 45.0 s", "never sent a command", "a:1");
+        assertThat(IdleApplication.of(List.of(), 45_000, "a:1"))
+                .contains("within 45.0 s", "never sent a command", "a:1");
         assertThat(IdleApplication.of(
                         List.of(write(1, "old", "MOVED 1 b:1"), new Sighting.Output(2, "Oh"), new Sighting.Exit(3, 1)),
                         3,

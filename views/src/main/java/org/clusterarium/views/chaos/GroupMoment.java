@@ -1,11 +1,10 @@
 package org.clusterarium.views.chaos;
 
-import org.clusterarium.model.trace.LastingFaults;
-import java.util.TreeSet;
-import java.util.Set;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
@@ -13,6 +12,7 @@ import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Hindrance;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.sentinel.OutlookWords;
 import org.clusterarium.views.words.Messages;
@@ -58,7 +58,8 @@ final class GroupMoment {
         Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
         if (!cutOff.isEmpty()) {
             String cut = messages.get("moment.cutOff", String.join(", ", new TreeSet<>(cutOff)), cutOff.size());
-            return new MomentSentence(lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "");
+            return new MomentSentence(
+                    lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "");
         }
         return served(shown, masters, names);
     }
@@ -105,7 +106,9 @@ final class GroupMoment {
         }
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Hindrance.NONE && outlook.hindrance() != Hindrance.UNDER_WAY;
-        String now = isHindered ? silent : lastOfSentinels(timeline, shown, nowMicros).orElse(silent);
+        String now = isHindered
+                ? silent
+                : lastOfSentinels(timeline, shown, nowMicros).orElse(silent);
         return new MomentSentence(now, isHindered ? outlooks.hindrance(outlook) : "");
     }
 }

@@ -1,7 +1,5 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,12 +8,13 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -78,7 +77,9 @@ final class BlockedNodes {
             List<SlowCommand> own = byNode.getOrDefault(node.address().hostAndPort(), List.of());
             if (own.size() >= MIN_LONG_COMMANDS) {
                 long worst = own.stream().mapToLong(SlowCommand::micros).max().orElseThrow();
-                found.put(node.id(), new Slowness(TimeUnit.SECONDS.toMicros(own.getFirst().atSeconds()), worst));
+                found.put(
+                        node.id(),
+                        new Slowness(TimeUnit.SECONDS.toMicros(own.getFirst().atSeconds()), worst));
             }
         }
         return found;

@@ -1,14 +1,11 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.health.Monitor;
-import java.util.TreeMap;
-import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -23,19 +20,17 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
-import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.words.Evidence;
 
 /**
  * How the deployment shown is: the one answer in the window. Each snapshot is judged, together with the latest close look at the servers, which tells their
@@ -63,7 +58,8 @@ public final class HealthViewModel {
     private final BlockedNodes blocked;
     private final Supplier<Optional<OperationState>> operation;
     private final Supplier<Optional<Connections>> connections;
-    private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> standing = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> standing =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<State> seen = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
     private Optional<Monitor> monitor = Optional.empty();
@@ -248,8 +244,9 @@ public final class HealthViewModel {
         judged = Optional.of(now);
         sinceJudgedMicros = 0;
         moment.deployment().get().ifPresent(shown -> {
-            Supplier<HealthJudge.Checked> checks =
-                    monitor.orElseThrow().judge().checks(now, shown, moment.live().get());
+            Supplier<HealthJudge.Checked> checks = monitor.orElseThrow()
+                    .judge()
+                    .checks(now, shown, moment.live().get());
             checking.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
@@ -275,7 +272,8 @@ public final class HealthViewModel {
         isChecking = false;
         HealthJudge.Checked checked = checks.get();
         Diagnosis made = checked.diagnose(slowNodes());
-        Optional<OperationState> underWay = operation.get().filter(any -> moment.live().get());
+        Optional<OperationState> underWay =
+                operation.get().filter(any -> moment.live().get());
         seen.set(new State(
                 Optional.of(underWay.map(made::during).orElse(made)),
                 seen.get().isExamining(),

@@ -211,10 +211,11 @@ public final class LessonViewModel {
 
     /** When a lab ends, the window shows another open one. The start waits for that, or the lesson would take that lab for its own. */
     private void startLab() {
-        windowThread.execute(() -> lesson.get().ifPresent(given -> labs.getValue().ifPresent(port -> {
-            isStarting = true;
-            port.start(given.lab().called(given.title()));
-        })));
+        windowThread.execute(() -> lesson.get()
+                .ifPresent(given -> labs.getValue().ifPresent(port -> {
+                    isStarting = true;
+                    port.start(given.lab().called(given.title()));
+                })));
     }
 
     private void endLab() {
@@ -445,7 +446,9 @@ public final class LessonViewModel {
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
     public void goOn() {
-        if (scroll.test(1) || isRunning() || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
+        if (scroll.test(1)
+                || isRunning()
+                || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
             return;
         }
         Optional<Lesson> following = lesson.get()

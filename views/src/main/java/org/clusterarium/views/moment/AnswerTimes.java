@@ -1,6 +1,5 @@
 package org.clusterarium.views.moment;
 
-import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.forecast.Spread;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;

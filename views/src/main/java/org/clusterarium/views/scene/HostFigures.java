@@ -157,7 +157,8 @@ final class HostFigures {
         }
         if (right == footer.right() - 4 && kinds.size() > 1 && host.nodes().size() == 1) {
             // on a phone no button fits beside the name, but a host with one node has room above it
-            Box above = Box.around(footer.middleX(), footer.top() - BUTTON / 2.0 + 6, Math.min(BUTTON, footer.width()), BUTTON - 4);
+            Box above = Box.around(
+                    footer.middleX(), footer.top() - BUTTON / 2.0 + 6, Math.min(BUTTON, footer.width()), BUTTON - 4);
             add(kinds.get(1), name, above, Optional.of(isOff ? new Fault.BootHost(name) : new Fault.KillHost(name)));
         }
         return right;

@@ -1,9 +1,9 @@
 package org.clusterarium.views.shell;
 
-import javafx.beans.value.ObservableValue;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.chaos.MomentSentence;

@@ -85,7 +85,8 @@ public final class TopBarViewModel {
         if (!moment.playing().get()) {
             return MomentKind.PAUSED;
         }
-        if (moment.waiting().get() || moment.live().get() && moment.explainedStep().isPresent()) {
+        if (moment.waiting().get()
+                || moment.live().get() && moment.explainedStep().isPresent()) {
             return MomentKind.SLOWED;
         }
         if (!moment.live().get()) {

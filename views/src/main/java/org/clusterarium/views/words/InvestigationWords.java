@@ -99,9 +99,7 @@ public final class InvestigationWords {
     }
 
     private String nodes(List<String> nodes) {
-        return nodes.size() > MAX_NODES
-                ? texts.get("nodes", quantities.count(nodes.size()))
-                : String.join(", ", nodes);
+        return nodes.size() > MAX_NODES ? texts.get("nodes", quantities.count(nodes.size())) : String.join(", ", nodes);
     }
 
     /**

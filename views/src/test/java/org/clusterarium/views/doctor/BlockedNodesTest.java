@@ -2,15 +2,14 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.health.HealthJudge.Slowness;
 import java.util.List;
 import java.util.Map;
-import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.health.HealthJudge.Slowness;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6382;
 
-import org.clusterarium.model.health.Monitor;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding.Severity;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;

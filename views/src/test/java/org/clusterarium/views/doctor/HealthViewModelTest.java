@@ -2,7 +2,6 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.health.Monitor;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -21,8 +20,8 @@ import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;

@@ -24,8 +24,8 @@ import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.Fleet;
-import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.watch.Deployment;
@@ -93,7 +93,9 @@ class FleetViewModelTest {
         see(HealthState.HEALTHY, HealthState.OUTAGE);
         assertThat(words.next(fleet.rows().get().getFirst())).isNotEmpty();
         FleetView.Navigation nowhere = (FleetView.Navigation) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {FleetView.Navigation.class}, (proxy, method, arguments) -> null);
+                getClass().getClassLoader(),
+                new Class<?>[] {FleetView.Navigation.class},
+                (proxy, method, arguments) -> null);
         FleetView view = FxStage.onFx(() -> new FleetView(fleet, nowhere, Locale.ENGLISH));
         Stage stage = FxStage.show(view, Theme.DARK, 1440, 400);
         FxStage.settle(stage, () -> {});

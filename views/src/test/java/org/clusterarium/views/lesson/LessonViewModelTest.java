@@ -2,12 +2,12 @@ package org.clusterarium.views.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.Executor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.Fault;

@@ -2,7 +2,6 @@ package org.clusterarium.views.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.plan.PlanObstacle;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

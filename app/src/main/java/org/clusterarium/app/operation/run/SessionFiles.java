@@ -1,19 +1,19 @@
 package org.clusterarium.app.operation.run;
 
-import org.clusterarium.app.storage.KnownServers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.clusterarium.app.servers.watch.SessionAccess;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.topology.ClusterTopology;
 import java.io.IOException;
 import java.util.List;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.app.servers.watch.SessionAccess;
+import org.clusterarium.app.storage.KnownServers;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.StoredFacts;
 import org.clusterarium.model.plan.StoredFacts.OpenJournal;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds what the files of this program know to the surveys of a session. The files of a lab know nothing that its session does not. Blocks. */
 record SessionFiles(SessionAccess session, OperationJournals journals) {
@@ -24,7 +24,8 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
         if (isLab()) {
             return survey;
         }
-        List<OpenJournal> open = isOperating ? List.of() : openJournals(survey.picture().topology());
+        List<OpenJournal> open =
+                isOperating ? List.of() : openJournals(survey.picture().topology());
         return survey.with(new StoredFacts(open, isOperating ? List.of() : missingReplicas(survey)));
     }
 

@@ -1,24 +1,24 @@
 package org.clusterarium.app.operation.run;
 
-import org.clusterarium.app.storage.KnownServers;
-import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.model.deployment.AddressMap;
-import java.util.ArrayList;
-import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.topology.ClusterTopology;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.clusterarium.model.topology.NodeAddress;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.app.storage.KnownServers;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
-import java.util.Set;
 import org.clusterarium.model.plan.StoredFacts.OpenJournal;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * Reads what the files of this program know about a deployment: unfinished operations, and replicas outside a cluster that their master no longer lists. A
@@ -71,9 +71,12 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     private void ask(String server, Set<String> found, AbsentReplicas absent) {
         int colon = server.lastIndexOf(':');
         NodeAddress address = new NodeAddress(
-                server.substring(0, colon).replaceAll("[\\[\\]]", ""), Integer.parseInt(server.substring(colon + 1)), 0);
-        boolean hasPassword =
-                secrets.secretFor(address).filter(login -> login.password().length > 0).isPresent();
+                server.substring(0, colon).replaceAll("[\\[\\]]", ""),
+                Integer.parseInt(server.substring(colon + 1)),
+                0);
+        boolean hasPassword = secrets.secretFor(address)
+                .filter(login -> login.password().length > 0)
+                .isPresent();
         if (hasPassword && !known.wasJustSeen(server)) {
             // a stranger at its address would get the password
             absent.silent().add(server);
@@ -82,7 +85,10 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
         NodeReply reply = watcher.ask(address, NodeCommand.of("INFO", "replication"));
         if (reply instanceof NodeReply.Unreachable) {
             absent.silent().add(server);
-        } else if (reply.text().map(NodeInfo::parse).filter(info -> follows(info, found)).isPresent()) {
+        } else if (reply.text()
+                .map(NodeInfo::parse)
+                .filter(info -> follows(info, found))
+                .isPresent()) {
             absent.cutOff().add(address);
         } else if (reply.text().isPresent()) {
             // it was given another task
@@ -91,14 +97,17 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     }
 
     private boolean follows(NodeInfo server, Set<String> masters) {
-        return !server.master() && masters.contains(routes.reachable(server.masterAddress()).hostAndPort());
+        return !server.master()
+                && masters.contains(routes.reachable(server.masterAddress()).hostAndPort());
     }
 
     /** Forgets the replicas that a finished plan has detached, so that no later check misses them. */
     public void forgetDetached(Plan plan) {
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Detach left) {
-                plan.node(left.node()).ifPresent(node -> known.forget(routes.reachable(node.address()).hostAndPort()));
+                plan.node(left.node())
+                        .ifPresent(node ->
+                                known.forget(routes.reachable(node.address()).hostAndPort()));
             }
         }
     }

@@ -1,14 +1,12 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.Collections;
 import java.time.Duration;
-import org.clusterarium.model.plan.RefusedException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.SlotCommands;
@@ -23,6 +21,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -118,7 +117,8 @@ final class AgreementStep implements Step {
         Duration pause = FIRST_PAUSE;
         while (true) {
             Poll poll = poll(io);
-            if (!poll.agreement().strangers().isEmpty() && (mayBeRefused || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
+            if (!poll.agreement().strangers().isEmpty()
+                    && (mayBeRefused || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
                 lasting = io.deadline(LASTING);
             }
             if (poll.missing().isEmpty() && lasting.isOver()) {
@@ -146,9 +146,12 @@ final class AgreementStep implements Step {
                 .flatMap(command -> nodes.stream().map(node -> new Question(context.addressOf(node), command)))
                 .toList());
         long seconds = io.elapsed().toSeconds();
-        List<NodeView> views = ServerQuery.views(replies.subList(0, nodes.size())).stream().map(this::withoutGivenUp).toList();
+        List<NodeView> views = ServerQuery.views(replies.subList(0, nodes.size())).stream()
+                .map(this::withoutGivenUp)
+                .toList();
         Agreement agreement = Agreement.of(views, expected(views, seconds), departed);
-        Optional<Reason> missing = agreement.missing().or(() -> notServing(views, replies.subList(nodes.size(), replies.size())));
+        Optional<Reason> missing =
+                agreement.missing().or(() -> notServing(views, replies.subList(nodes.size(), replies.size())));
         lastMissing = missing.or(() -> lastMissing);
         io.progress().awaited = lastMissing
                 .filter(reason -> seconds >= (reason.what() == PlanObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
@@ -214,7 +217,8 @@ final class AgreementStep implements Step {
         for (NodeId node : departed) {
             views.stream()
                     .filter(view -> !view.observer().equals(node) && Membership.isListed(view.topology(), node))
-                    .forEach(view -> context.gateway().send(context.addressOf(view.observer()), ForgetStep.command(node)));
+                    .forEach(view ->
+                            context.gateway().send(context.addressOf(view.observer()), ForgetStep.command(node)));
         }
     }
 

@@ -1,16 +1,12 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.app.operation.ServerQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.SlotKeys;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -21,12 +17,11 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A move of slots that the servers do themselves. Who owns the slots is believed more than what the server says of its task: lists of tasks are
@@ -95,7 +90,11 @@ final class AtomicSlotMigrationStep implements Step {
             List<ServerTask> tasks = tasks(io, deadline);
             Optional<String> running = move.findRunning(tasks).map(ServerTask::name);
             if (running.isPresent() || start(io, deadline)) {
-                follow(io, deadline, running, tasks.stream().map(ServerTask::name).collect(Collectors.toSet()));
+                follow(
+                        io,
+                        deadline,
+                        running,
+                        tasks.stream().map(ServerTask::name).collect(Collectors.toSet()));
             }
         }
         // only now does the target show the keys that it was importing
@@ -110,7 +109,10 @@ final class AtomicSlotMigrationStep implements Step {
             boolean hasSource = views.get(0).text().isPresent();
             if (!hasSource || views.get(1).text().isEmpty()) {
                 NodeId silent = hasSource ? whole.target() : whole.source();
-                retry(io, deadline, Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.said(views.get(hasSource ? 1 : 0))));
+                retry(
+                        io,
+                        deadline,
+                        Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.said(views.get(hasSource ? 1 : 0))));
                 continue;
             }
             ClusterNode source = itself(views.get(0), whole.source());
@@ -120,9 +122,11 @@ final class AtomicSlotMigrationStep implements Step {
             arrivedSlots = whole.slots().size() - left.size();
             // a source whose last slot has left may be a replica of the target by now
             if (!target.isMaster() || !source.isMaster() && !left.isEmpty()) {
-                throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+                throw new RefusedException(
+                        PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
             }
-            SlotSet disputed = whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
+            SlotSet disputed =
+                    whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
             if (disputed.isEmpty()) {
                 return left;
             }
@@ -184,7 +188,8 @@ final class AtomicSlotMigrationStep implements Step {
                 retry(io, deadline, whyFailed(io, ours.get()));
             } else if (ours.get().state() == ServerTask.State.CANCELLED && !isCancelled) {
                 String message = ours.get().message();
-                failure = Optional.of(Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
+                failure = Optional.of(
+                        Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
             }
         } while (mayRun);
     }
@@ -197,7 +202,10 @@ final class AtomicSlotMigrationStep implements Step {
     private void attend(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
         boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MAX_RETRIES;
         if (!isCancelled && (isHopeless || io.isStopping() && !move.cancelsOthers(all, ours.name()))) {
-            failure = Optional.of(Reason.of(PlanObstacle.MIGRATION_HOPELESS, ours.retries(), Reason.of(PlanObstacle.SAID, ours.message())))
+            failure = Optional.of(Reason.of(
+                            PlanObstacle.MIGRATION_HOPELESS,
+                            ours.retries(),
+                            Reason.of(PlanObstacle.SAID, ours.message())))
                     .filter(any -> isHopeless);
             isCancelled = true;
             io.ask(move.node(), move.cancel(ours.name()));
@@ -213,12 +221,16 @@ final class AtomicSlotMigrationStep implements Step {
     private Reason whyFailed(StepIo io, ServerTask ours) {
         Optional<ServerTask> theirs = named(ServerTask.list(io.ask(move.otherNode(), move.poll())), ours.name());
         Stream<Reason> more = theirs.filter(task -> !task.message().equals(ours.message())).stream()
-                .map(task -> Reason.of(PlanObstacle.NODE_SAYS, move.otherNode(), Reason.of(PlanObstacle.SAID, task.message())));
+                .map(task -> Reason.of(
+                        PlanObstacle.NODE_SAYS, move.otherNode(), Reason.of(PlanObstacle.SAID, task.message())));
         Reason words = Reason.of(
-                PlanObstacle.MIGRATION_GIVEN_UP, Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more).toList());
+                PlanObstacle.MIGRATION_GIVEN_UP,
+                Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more)
+                        .toList());
         if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
             throw new RefusedException(PlanObstacle.MIGRATION_UNREADABLE, words);
-        } else if (words.all().noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
+        } else if (words.all()
+                .noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
             throw new RefusedException(words);
         }
         return words;
@@ -238,9 +250,11 @@ final class AtomicSlotMigrationStep implements Step {
     /** INFO counts the keys that CLUSTER MIGRATION is importing. MIGRATESLOTS hides them. */
     private void estimate(StepIo io) {
         if (driver == MoveDriver.CLUSTER_MIGRATION && movedKeys < keysToMove) {
-            long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE))).getFirst());
+            long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE)))
+                    .getFirst());
             setMovedKeys(io, Math.clamp(keys - keysOfTargetBefore, movedKeys, keysToMove));
-            io.progress().travelling = (double) movedKeys / keysToMove * move.move().slots().size();
+            io.progress().travelling =
+                    (double) movedKeys / keysToMove * move.move().slots().size();
         }
     }
 
@@ -251,7 +265,8 @@ final class AtomicSlotMigrationStep implements Step {
 
     /** How many keys of the slots of this round a node has. */
     private long countKeys(StepIo io, NodeId node) {
-        SlotKeys counter = new SlotKeys(context.gateway(), context.capabilities().databases());
+        SlotKeys counter =
+                new SlotKeys(context.gateway(), context.capabilities().databases());
         return io.await(counter.at(context.addressOf(node), move.move().slots())).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

@@ -2,7 +2,6 @@ package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;

@@ -1,15 +1,14 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.Reason;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. Copying a big master takes its time: only a link that stays down without a copy under way is a failure. */
@@ -40,10 +39,13 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             List<NodeReply> replies = io.askWithTimeout(List.of(info(step.replica()), info(step.master())));
             Optional<NodeInfo> replica = replies.get(0).text().map(NodeInfo::parse);
             Optional<NodeInfo> master = replies.get(1).text().map(NodeInfo::parse);
-            boolean isLinked = master.isPresent() && replica.filter(info -> !info.master() && info.masterLinkUp()).isPresent();
+            boolean isLinked = master.isPresent()
+                    && replica.filter(info -> !info.master() && info.masterLinkUp())
+                            .isPresent();
             wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
             if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
-                PlanObstacle what = isCopying(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
+                PlanObstacle what =
+                        isCopying(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
                 if (what == PlanObstacle.STILL_COPIES) {
                     deadline.restart();
                 }
@@ -71,7 +73,9 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     private boolean followsThisMaster(StepIo io, NodeInfo replica) {
         return context.isCluster()
-                ? StepIo.itself(io.view(step.replica()), step.replica()).masterId().equals(Optional.of(step.master()))
+                ? StepIo.itself(io.view(step.replica()), step.replica())
+                        .masterId()
+                        .equals(Optional.of(step.master()))
                 : ServerRole.follows(replica, context.addressOf(step.master()));
     }
 }

@@ -1,13 +1,10 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.topology.ClusterNode;
-import java.util.stream.IntStream;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.app.operation.ServerQuery;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoReply;
@@ -15,6 +12,8 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;

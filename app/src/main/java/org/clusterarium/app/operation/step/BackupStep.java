@@ -1,8 +1,7 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.topology.NodeAddress;
-import java.nio.file.Path;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,6 +15,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /** The steps that write the files of a backup. */

@@ -1,6 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,6 +9,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -19,7 +19,10 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param complaint about the reply to the first command; empty if it was carried out, now or before
  */
 record CommandStep(
-        NodeAddress server, List<NodeCommand> commands, List<String> rights, Function<NodeReply, Optional<Reason>> complaint)
+        NodeAddress server,
+        List<NodeCommand> commands,
+        List<String> rights,
+        Function<NodeReply, Optional<Reason>> complaint)
         implements Step {
     /** A node that has an epoch already refuses, and needs no other. */
     static Step of(StepContext context, PlanStep.SetConfigEpoch step) {
@@ -28,7 +31,8 @@ record CommandStep(
                 context.routes().addressOf(step.node()),
                 List.of(command),
                 List.of(),
-                reply -> unless(reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply)));
+                reply -> unless(
+                        reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply)));
     }
 
     static Step of(StepContext context, PlanStep.Detach step) {
@@ -81,7 +85,8 @@ record CommandStep(
 
     @Override
     public void run(StepIo io) {
-        List<NodeReply> replies = io.askAll(commands.stream().map(command -> new Question(server, command)).toList());
+        List<NodeReply> replies = io.askAll(
+                commands.stream().map(command -> new Question(server, command)).toList());
         complaint.apply(replies.getFirst()).ifPresent(reason -> {
             throw new RefusedException(reason);
         });

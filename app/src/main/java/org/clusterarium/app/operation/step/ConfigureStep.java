@@ -1,14 +1,12 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.operation.SettingTrial;
 import org.clusterarium.model.operation.Verification;
@@ -17,6 +15,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
@@ -62,10 +61,14 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
 
     /** Sets the old value again, and returns the failure of the step. */
     private RefusedException undo(StepIo io, Reason harm) {
-        List<NodeReply> replies = io.ask(step.node(), List.of(set(step.before()), NodeCommand.of("CONFIG", "GET", step.parameter())));
+        List<NodeReply> replies =
+                io.ask(step.node(), List.of(set(step.before()), NodeCommand.of("CONFIG", "GET", step.parameter())));
         boolean isBack = ServerQuery.settings(List.of(replies.getLast())).containsValue(step.before());
         return new RefusedException(
-                isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE, step.node(), step.parameter(), harm);
+                isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                step.node(),
+                step.parameter(),
+                harm);
     }
 
     /** A server that starts with {@code appendonly yes} and without that file has no keys. So the option is saved only after the file. */

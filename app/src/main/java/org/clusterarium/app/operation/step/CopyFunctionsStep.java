@@ -1,17 +1,16 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.clusterarium.app.operation.ServerFeatures;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 
 /**
  * {@link PlanStep.CopyFunctions}, by their source code: what FUNCTION DUMP gives is read by servers of the same or a later version only. A library of
@@ -28,10 +27,14 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
         Map<String, String> missing = missingLibraries(io);
         List<String> names = List.copyOf(missing.keySet());
         List<NodeReply> replies = io.ask(
-                step.node(), missing.values().stream().map(code -> NodeCommand.of("FUNCTION", "LOAD", code)).toList());
+                step.node(),
+                missing.values().stream()
+                        .map(code -> NodeCommand.of("FUNCTION", "LOAD", code))
+                        .toList());
         for (int i = 0; i < replies.size(); i++) {
             if (!replies.get(i).isOk()) {
-                throw new RefusedException(PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.said(replies.get(i)));
+                throw new RefusedException(
+                        PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.said(replies.get(i)));
             }
         }
     }
@@ -39,7 +42,8 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
     /** The code of the libraries that only the source has, by name. */
     private Map<String, String> missingLibraries(StepIo io) {
         NodeReply atSource = io.ask(step.source(), ServerFeatures.LIBRARIES);
-        boolean mayNotAsk = atSource instanceof NodeReply.Error refusal && refusal.code().equals("NOPERM");
+        boolean mayNotAsk =
+                atSource instanceof NodeReply.Error refusal && refusal.code().equals("NOPERM");
         if (!atSource.answered() || mayNotAsk) {
             throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.said(atSource));
         }

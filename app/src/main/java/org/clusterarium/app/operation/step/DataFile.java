@@ -1,7 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -9,6 +7,8 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -45,8 +45,12 @@ final class DataFile {
         while (true) {
             InfoReply state = info();
             boolean hasLog = state.number("aof_enabled").orElse(0) == 1;
-            boolean repeats = hasLog && ReportedVersion.of(state).filter(KnownDefect.RESET_REPEATED::affects).isPresent();
-            boolean isOutdated = (hasLog || hadKeys(state)) && state.keysByDatabase().isEmpty();
+            boolean repeats = hasLog
+                    && ReportedVersion.of(state)
+                            .filter(KnownDefect.RESET_REPEATED::affects)
+                            .isPresent();
+            boolean isOutdated =
+                    (hasLog || hadKeys(state)) && state.keysByDatabase().isEmpty();
             if (!repeats && !isOutdated) {
                 return;
             }

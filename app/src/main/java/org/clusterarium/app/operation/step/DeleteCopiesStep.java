@@ -1,15 +1,13 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 
 /** {@link PlanStep.DeleteCopies}. Each key is deleted only after the owner has told its own value. */
 record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {

@@ -1,22 +1,21 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.DropCopies}: lists all keys of the node (SCAN), asks the master of the slot of each whether it has it (EXISTS), then sends FLUSHALL and
@@ -39,19 +38,26 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         }
         NodeReply keyspace = io.ask(step.node(), NodeCommand.of("INFO", "keyspace"));
         Set<Integer> databases = InfoReply.parse(keyspace.text()
-                        .orElseThrow(() -> new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(keyspace))))
+                        .orElseThrow(() ->
+                                new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(keyspace))))
                 .keysByDatabase()
                 .keySet();
         if (!step.all() && !databases.isEmpty()) {
             requireOnlyCopies(io, databases);
         }
-        io.require(step.node(), PlanObstacle.NOT_EMPTIED, NodeCommand.of("FLUSHALL"), NodeCommand.of("CLUSTER", "RESET", "SOFT"));
+        io.require(
+                step.node(),
+                PlanObstacle.NOT_EMPTIED,
+                NodeCommand.of("FLUSHALL"),
+                NodeCommand.of("CLUSTER", "RESET", "SOFT"));
         new DataFile(io, step.node()).renew();
     }
 
     private void requireOnlyCopies(StepIo io, Set<Integer> databases) {
         // any member that answers knows who owns what
-        ClusterTopology cluster = io.views(step.masters().stream().map(io.context()::addressOf).toList()).stream()
+        ClusterTopology cluster = io
+                .views(step.masters().stream().map(io.context()::addressOf).toList())
+                .stream()
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(PlanObstacle.NO_NODE_ANSWERS))
                 .topology();
@@ -76,7 +82,8 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
     /** Returns the next cursor and the keys. */
     private List<NodeReply> scan(StepIo io, int database, String cursor) {
         NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(BATCH));
-        NodeReply page = io.askIn(database, io.context().addressOf(step.node()), List.of(scan)).getFirst();
+        NodeReply page = io.askIn(database, io.context().addressOf(step.node()), List.of(scan))
+                .getFirst();
         if (page.items().size() != 2 || page.items().getFirst().text().isEmpty()) {
             throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, step.node(), Reason.said(page));
         }
@@ -91,7 +98,8 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         for (byte[] key : keys) {
             Optional<NodeId> owner = owner(cluster, HashSlot.of(key));
             (owner.isPresent() ? sought : missing).add(key);
-            owner.ifPresent(id -> questions.add(new Question(io.context().addressOf(id), NodeCommand.ofKey("EXISTS", key))));
+            owner.ifPresent(
+                    id -> questions.add(new Question(io.context().addressOf(id), NodeCommand.ofKey("EXISTS", key))));
         }
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < replies.size(); i++) {
@@ -106,7 +114,8 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
 
     private Optional<NodeId> owner(ClusterTopology cluster, int slot) {
         return cluster.masters().stream()
-                .filter(master -> master.slots().contains(slot) && step.masters().contains(master.id()))
+                .filter(master ->
+                        master.slots().contains(slot) && step.masters().contains(master.id()))
                 .findFirst()
                 .map(ClusterNode::id);
     }

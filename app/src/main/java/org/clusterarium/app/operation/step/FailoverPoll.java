@@ -1,15 +1,15 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.parse.InfoReply;
 import java.util.List;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.deployment.NodeReply;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.SentinelStep;
-import java.util.stream.Stream;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * What the replica, the old master and the Sentinels say at one moment of a failover.
@@ -47,7 +47,9 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
 
     /** A master that a Sentinel names, and that is neither of the two servers. */
     Optional<NodeAddress> thirdMaster() {
-        return named().stream().filter(place -> !isSame(place, replica) && !isSame(place, master)).findFirst();
+        return named().stream()
+                .filter(place -> !isSame(place, replica) && !isSame(place, master))
+                .findFirst();
     }
 
     boolean isReplicaMaster() {
@@ -65,18 +67,24 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
 
     /** Whether the replica has all that the master has written. Both must have answered. */
     boolean isInSync() {
-        return ofReplica().orElseThrow().replicationOffset() >= ofMaster().orElseThrow().replicationOffset();
+        return ofReplica().orElseThrow().replicationOffset()
+                >= ofMaster().orElseThrow().replicationOffset();
     }
 
     /** Whether the old master lets its writers wait for a coordinated failover. */
     boolean isMasterFailingOver() {
-        return !InfoReply.of(replies.get(1)).text("master_failover_state").orElse(IDLE).equals(IDLE);
+        return !InfoReply.of(replies.get(1))
+                .text("master_failover_state")
+                .orElse(IDLE)
+                .equals(IDLE);
     }
 
     /** The changes that the old master has counted since its last save. 0 once it is a replica, because it then counts the writes of its new master. */
     long changes() {
         InfoReply info = InfoReply.of(replies.get(1));
-        return info.text("role").equals(Optional.of("master")) ? info.number("rdb_changes_since_last_save").orElse(0) : 0;
+        return info.text("role").equals(Optional.of("master"))
+                ? info.number("rdb_changes_since_last_save").orElse(0)
+                : 0;
     }
 
     private static boolean isSame(NodeAddress one, NodeAddress other) {

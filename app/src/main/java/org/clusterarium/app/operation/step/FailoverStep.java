@@ -1,21 +1,19 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * {@link PlanStep.Failover}. A replica that took over some node timeouts ago gets no votes for it again, and its master waits in vain for five seconds. So an
@@ -61,7 +59,8 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
      * take that back, and what it acknowledged meanwhile is lost: findings/failover-back-and-forth-loses-writes.sh.
      */
     private void attempt(StepIo io) {
-        NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode()))).getLast();
+        NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
+                .getLast();
         if (!reply.isOk()) {
             throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
         }
@@ -78,7 +77,8 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                     && io.waitUntil(CATCH_UP, () -> hasCaughtUp(io, master.get().replicationOffset()))
                     // a late reply of the replica proves nothing, because the pause may end before the takeover
                     && pause.elapsed().toSeconds() <= CATCH_UP.toSeconds();
-            if (isInSync && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
+            if (isInSync
+                    && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
                 io.waitUntil(pause.remaining(), () -> isPromotedInAll(views(io)));
             }
         }

@@ -2,18 +2,16 @@ package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
 import java.util.HashSet;
-import org.clusterarium.model.check.ClusterObservation.NodeView;
-import java.util.Optional;
-import org.clusterarium.model.plan.Reason;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -22,7 +20,8 @@ import org.clusterarium.model.topology.NodeId;
  */
 record ForgetStep(PlanStep.Forget step) implements Step {
     /** Some seconds less than the ban, for the way. */
-    private static final Duration TIMEOUT = Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
+    private static final Duration TIMEOUT =
+            Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
 
     static NodeCommand command(NodeId node) {
         return NodeCommand.of("CLUSTER", "FORGET", node.value());
@@ -49,7 +48,8 @@ record ForgetStep(PlanStep.Forget step) implements Step {
     /** Sends CLUSTER FORGET to the untold nodes, and takes those out that accept it. Returns the last refusal. */
     private Optional<Reason> forget(StepIo io, Set<NodeId> untold) {
         List<NodeId> nodes = step.by().stream().filter(untold::contains).toList();
-        List<NodeReply> replies = io.askEach(nodes.stream().map(io.context()::addressOf).toList(), command(step.node()));
+        List<NodeReply> replies =
+                io.askEach(nodes.stream().map(io.context()::addressOf).toList(), command(step.node()));
         Optional<Reason> refusal = Optional.empty();
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).isOk() || isUnknown(replies.get(i))) {
@@ -67,7 +67,8 @@ record ForgetStep(PlanStep.Forget step) implements Step {
 
     /** Adds the nodes that have learnt of the node again to the untold ones. Returns why the step is not done. */
     private Optional<Reason> verify(StepIo io, Set<NodeId> untold) {
-        List<NodeView> views = io.views(step.by().stream().map(io.context()::addressOf).toList());
+        List<NodeView> views =
+                io.views(step.by().stream().map(io.context()::addressOf).toList());
         if (views.size() < step.by().size()) {
             return Optional.of(Reason.of(PlanObstacle.FORGET_UNCONFIRMED, step.node()));
         }
@@ -76,6 +77,8 @@ record ForgetStep(PlanStep.Forget step) implements Step {
                 .map(NodeView::observer)
                 .toList();
         untold.addAll(remembering);
-        return remembering.isEmpty() ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));
+        return remembering.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));
     }
 }

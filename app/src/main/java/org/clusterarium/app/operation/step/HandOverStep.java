@@ -1,10 +1,9 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.deployment.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.plan.PlanStep;
@@ -33,7 +32,9 @@ record HandOverStep(PlanStep.HandOver step) implements Step {
         for (int i = 0; i < unknown.size(); i++) {
             ServerNotes.read(unknown.get(i), false, replies.get(i)).ifPresent(server -> note(io, server, known));
         }
-        List<NodeId> withData = step.nodes().stream().filter(new RestartCheck(known, "")::keepsData).toList();
+        List<NodeId> withData = step.nodes().stream()
+                .filter(new RestartCheck(known, "")::keepsData)
+                .toList();
         io.progress().waitsForPerson = true;
         while (!io.takeProceed()) {
             io.checkStop();

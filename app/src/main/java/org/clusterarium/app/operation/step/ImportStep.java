@@ -3,9 +3,7 @@ package org.clusterarium.app.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -22,7 +20,6 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +65,8 @@ final class ImportStep implements Step {
         String restore = isSourceClustered() ? "restore-asking" : "restore";
         for (ClusterNode master : context.now().masters()) {
             if (!master.slots().isEmpty()) {
-                rights.at(master.id(), "info", "select", "type", restore).database(context.addressOf(master.id()), step.into());
+                rights.at(master.id(), "info", "select", "type", restore)
+                        .database(context.addressOf(master.id()), step.into());
                 rights.atEach(context.replicasOf(master.id()), "info");
                 if (!replaces) {
                     rights.at(master.id(), "dump", "exists");
@@ -78,8 +76,7 @@ final class ImportStep implements Step {
     }
 
     private boolean isSourceClustered() {
-        return context
-                .gateway()
+        return context.gateway()
                 .send(step.source(), NodeCommand.of("INFO", "cluster"))
                 .exceptionally(refused -> new NodeReply.Nil())
                 .toCompletableFuture()
@@ -138,7 +135,8 @@ final class ImportStep implements Step {
             io.awaitThrottle();
             int count = Math.min(SCANNED, context.throttle().maxKeys());
             NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
-            NodeReply page = io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
+            NodeReply page =
+                    io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
             if (page.items().size() == 2) {
                 return page.items();
             }
@@ -195,8 +193,10 @@ final class ImportStep implements Step {
             return unsent;
         }
         List<Batch> batches = batches(keys);
-        List<NodeReply> replies =
-                io.askIn(step.database(), step.source(), batches.stream().map(batch -> command(batch, replace)).toList());
+        List<NodeReply> replies = io.askIn(
+                step.database(),
+                step.source(),
+                batches.stream().map(batch -> command(batch, replace)).toList());
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).isOk()) {
                 io.progress().movedKeys += batches.get(i).keys().size();
@@ -210,9 +210,12 @@ final class ImportStep implements Step {
 
     private NodeCommand command(Batch batch, boolean replace) {
         List<String> options = Stream.concat(
-                        step.copy() ? Stream.of("COPY") : Stream.empty(), replace ? Stream.of("REPLACE") : Stream.empty())
+                        step.copy() ? Stream.of("COPY") : Stream.empty(),
+                        replace ? Stream.of("REPLACE") : Stream.empty())
                 .toList();
-        return context.routes().migrateTo(batch.owner(), step.source()).of(batch.keys(), step.into(), size.timeoutMillis(), options);
+        return context.routes()
+                .migrateTo(batch.owner(), step.source())
+                .of(batch.keys(), step.into(), size.timeoutMillis(), options);
     }
 
     /** Prepares the next attempt after an error of MIGRATE. Throws {@link RefusedException} if that would not help. */

@@ -1,24 +1,22 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.stream.Collectors;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Objects;
-import org.clusterarium.model.plan.RefusedException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.clusterarium.model.deployment.ClusterGateway;
+import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -45,12 +43,14 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
             for (int i = 0; i < keys.size(); i++) {
                 if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
-                    return new KeyClashes(List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
+                    return new KeyClashes(
+                            List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
                 }
                 (number.value() == 0 ? found.missing() : both).add(keys.get(i));
             }
             for (int from = 0; from < both.size(); from += COMPARED_TOGETHER) {
-                Optional<NodeReply> trouble = compare(both.subList(from, Math.min(both.size(), from + COMPARED_TOGETHER)), found);
+                Optional<NodeReply> trouble =
+                        compare(both.subList(from, Math.min(both.size(), from + COMPARED_TOGETHER)), found);
                 if (trouble.isPresent()) {
                     return new KeyClashes(List.of(), List.of(), trouble);
                 }
@@ -60,7 +60,8 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
 
         /** Adds the keys to what was found. Returns the reply of a server that did not tell a value. */
         private Optional<NodeReply> compare(List<byte[]> keys, KeyClashes found) {
-            CompletableFuture<List<NodeReply>> asked = io.sendIn(step.database(), step.source(), commands(keys, AGE_AND_VALUE));
+            CompletableFuture<List<NodeReply>> asked =
+                    io.sendIn(step.database(), step.source(), commands(keys, AGE_AND_VALUE));
             List<List<NodeReply>> atOwners = askOwners(keys, AGE_AND_VALUE);
             List<NodeReply> atSource = io.await(asked);
             for (int i = 0; i < keys.size(); i++) {
@@ -90,13 +91,16 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             asked.forEach((owner, stage) -> replies.put(owner, io.await(stage).iterator()));
             return keys.stream()
                     .map(key -> Objects.requireNonNull(replies.get(ownerOf.apply(key))))
-                    .map(ofOwner -> questions.stream().map(question -> ofOwner.next()).toList())
+                    .map(ofOwner ->
+                            questions.stream().map(question -> ofOwner.next()).toList())
                     .toList();
         }
     }
 
     private static List<NodeCommand> commands(List<byte[]> keys, List<String> questions) {
-        return keys.stream().flatMap(key -> questions.stream().map(question -> NodeCommand.ofKey(question, key))).toList();
+        return keys.stream()
+                .flatMap(key -> questions.stream().map(question -> NodeCommand.ofKey(question, key)))
+                .toList();
     }
 
     private static boolean isTrouble(NodeReply reply) {

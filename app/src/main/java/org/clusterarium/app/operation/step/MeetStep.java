@@ -1,11 +1,8 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.topology.ClusterTopology;
 import java.time.Duration;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -14,6 +11,8 @@ import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -55,7 +54,9 @@ record MeetStep(PlanStep.Meet step) implements Step {
     /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
     private void noteFresh(StepIo io) {
         NodeReply state = io.ask(step.node(), AgreementStep.STATE);
-        if (state.text().filter(text -> ClusterInfo.parse(text).currentEpoch() == 0).isPresent()) {
+        if (state.text()
+                .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
+                .isPresent()) {
             io.context().fresh.add(step.node());
         }
     }
@@ -88,7 +89,8 @@ record MeetStep(PlanStep.Meet step) implements Step {
 
     /** Both must list each other and be linked: the bus port of one of them may be closed to the other, or one may refuse the other for a minute. */
     private Optional<Membership.Lack> lack(StepIo io) {
-        List<NodeAddress> both = List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
+        List<NodeAddress> both =
+                List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
         return Membership.of(io.views(both)).between(step.node(), step.other());
     }
 }

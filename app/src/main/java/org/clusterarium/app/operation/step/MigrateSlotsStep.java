@@ -1,36 +1,26 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.app.operation.ServerQuery;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.KeyWeights;
 import org.clusterarium.app.operation.KeyWeights.ScanPace;
 import org.clusterarium.app.operation.NodeRoutes;
 import org.clusterarium.app.operation.RunnerOptions;
 import org.clusterarium.app.operation.ServerCapabilities;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.app.operation.SlotKeys;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OwnerEpochs;
 import org.clusterarium.model.operation.SlotMigration;
-import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.operation.SlotSituation;
@@ -46,7 +36,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@link PlanStep.MoveSlots} by SETSLOT and MIGRATE. It asks both ends where the slots stand, and checks that the move harms no key. Then it sends the
@@ -114,14 +103,18 @@ final class MigrateSlotsStep implements Step {
         ClusterNode target = StepIo.itself(fromTarget, move.target());
         // A master whose last slot has left may follow the new owner.
         // One that was replaced has its slots with a third node.
-        boolean isReplaced = !source.isMaster() && !move.slots().and(fromTarget.assignedSlots().minus(target.slots())).isEmpty();
+        boolean isReplaced = !source.isMaster()
+                && !move.slots()
+                        .and(fromTarget.assignedSlots().minus(target.slots()))
+                        .isEmpty();
         if (!target.isMaster() || isReplaced) {
             throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
         } else if (source.isMaster() && !OwnerEpochs.canWin(source, target, fromTarget)) {
             return false;
         }
         move.slots().stream()
-                .forEach(slot -> situations.put(slot, SlotSituation.of(slot, source, target, thirdOwner(slot, fromSource, fromTarget))));
+                .forEach(slot -> situations.put(
+                        slot, SlotSituation.of(slot, source, target, thirdOwner(slot, fromSource, fromTarget))));
         io.ask(move.target(), lostOwners(target, fromTarget, fromSource));
         return true;
     }
@@ -144,7 +137,9 @@ final class MigrateSlotsStep implements Step {
     private Optional<NodeId> thirdOwner(int slot, ClusterTopology fromSource, ClusterTopology fromTarget) {
         for (ClusterTopology view : List.of(fromSource, fromTarget)) {
             for (ClusterNode node : view.nodes()) {
-                if (node.slots().contains(slot) && !node.id().equals(move.source()) && !node.id().equals(move.target())) {
+                if (node.slots().contains(slot)
+                        && !node.id().equals(move.source())
+                        && !node.id().equals(move.target())) {
                     return Optional.of(node.id());
                 }
             }
@@ -190,12 +185,13 @@ final class MigrateSlotsStep implements Step {
         boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
         MoveOptions how = options.move()
                 .withDatabases(capabilities.databases())
-                .withRelay(isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
+                .withRelay(
+                        isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
         if (!capabilities.mayHoldBigKeys(move.source())) {
             return how;
         }
-        KeyWeights.Weights weights =
-                io.await(new KeyWeights(context.gateway(), how.databases(), ScanPace.FREE).at(source(), move.slots(), MAX_WEIGHED));
+        KeyWeights.Weights weights = io.await(new KeyWeights(context.gateway(), how.databases(), ScanPace.FREE)
+                .at(source(), move.slots(), MAX_WEIGHED));
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
                 .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
                 .ifPresent(key -> {
@@ -209,14 +205,16 @@ final class MigrateSlotsStep implements Step {
      * What appears there later can only come from the move. If the target does not count them for us, MIGRATE will tell.
      */
     private void requireEmptyTarget(StepIo io, MoveOptions how) {
-        Map<Integer, Long> found = io.await(counter.at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH)));
+        Map<Integer, Long> found =
+                io.await(counter.at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH)));
         if (!found.isEmpty()) {
             throw new RefusedException(
                     PlanObstacle.KEYS_IN_THE_WAY,
                     target().hostAndPort(),
                     found.values().stream().mapToLong(Long::longValue).sum(),
                     SlotSet.ofSlots(found.keySet()).toString(),
-                    PlanObstacle.oneIs(io.await(counter.one(target(), found.keySet().iterator().next()))));
+                    PlanObstacle.oneIs(io.await(
+                            counter.one(target(), found.keySet().iterator().next()))));
         }
     }
 
@@ -238,7 +236,10 @@ final class MigrateSlotsStep implements Step {
     private SlotMigrationPipeline pipeline(MoveOptions how, int openSlots) {
         NodeRoutes routes = context.routes();
         SlotMigration.Nodes nodes = new SlotMigration.Nodes(
-                move.source(), move.target(), routes.others(move.source(), move.target()), routes.migrateTo(move.target(), source()));
+                move.source(),
+                move.target(),
+                routes.others(move.source(), move.target()),
+                routes.migrateTo(move.target(), source()));
         return new SlotMigrationPipeline(
                 move.slots(), nodes, slot -> situations.getOrDefault(slot, SlotSituation.ELSEWHERE), how, openSlots);
     }

@@ -1,18 +1,14 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.topology.ClusterTopology;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import org.clusterarium.model.plan.RefusedException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
@@ -23,6 +19,8 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -87,7 +85,8 @@ final class MisplacedKeys {
         if (!own.isEmpty()) {
             throw new RefusedException(PlanObstacle.OWNS_AGAIN, node, own.toString());
         }
-        return setSlots(slots.minus(view.slotsOf(owner)), "NODE", owner.value()).or(() -> setSlots(slots, "IMPORTING", owner.value()));
+        return setSlots(slots.minus(view.slotsOf(owner)), "NODE", owner.value())
+                .or(() -> setSlots(slots, "IMPORTING", owner.value()));
     }
 
     /** Takes the marks away. After a failure or a stop they stay, so that a repair finds the keys. */
@@ -109,11 +108,14 @@ final class MisplacedKeys {
     List<byte[]> next(int maxKeys) {
         while (!left.isEmpty()) {
             io.awaitThrottle();
-            NodeReply reply = ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
+            NodeReply reply =
+                    ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
             if (!(reply instanceof NodeReply.Array)) {
                 throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.said(reply));
             }
-            listed = reply.texts().stream().filter(key -> !staying.contains(ByteBuffer.wrap(key))).toList();
+            listed = reply.texts().stream()
+                    .filter(key -> !staying.contains(ByteBuffer.wrap(key)))
+                    .toList();
             if (listed.isEmpty()) {
                 nextSlot();
             } else if (leaving.stay()) {
@@ -146,8 +148,10 @@ final class MisplacedKeys {
 
     /** Asks the node and the owner for the values of keys. */
     List<Values> dump(List<byte[]> keys) {
-        List<NodeCommand> dumps = keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
-        List<NodeReply> atNode = ask(dumps.stream().flatMap(dump -> Stream.of(StepIo.ASKING, dump)).toList());
+        List<NodeCommand> dumps =
+                keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
+        List<NodeReply> atNode = ask(
+                dumps.stream().flatMap(dump -> Stream.of(StepIo.ASKING, dump)).toList());
         List<NodeReply> atOwner = io.askIn(database(), io.context().addressOf(owner), dumps);
         return IntStream.range(0, keys.size())
                 .mapToObj(i -> new Values(keys.get(i), atNode.get(2 * i + 1), atOwner.get(i)))
@@ -158,7 +162,8 @@ final class MisplacedKeys {
     void keep(byte[] key) {
         stayed += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
         if (io.context().plan().kind() == PlanKind.UNDO) {
-            io.progress().verifications = List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, stayed, node, owner));
+            io.progress().verifications =
+                    List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, stayed, node, owner));
         }
     }
 

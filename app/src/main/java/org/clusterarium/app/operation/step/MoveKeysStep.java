@@ -1,7 +1,5 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -10,7 +8,8 @@ import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 
 /** {@link PlanStep.MoveKeys}. A key that the owner has as well goes only if it is the same there. */
 final class MoveKeysStep implements Step {

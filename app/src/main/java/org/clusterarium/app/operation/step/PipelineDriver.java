@@ -2,49 +2,21 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.clusterarium.app.operation.KeyWeights;
-import org.clusterarium.app.operation.KeyWeights.ScanPace;
-import org.clusterarium.app.operation.NodeRoutes;
-import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.app.operation.ServerCapabilities;
-import org.clusterarium.app.operation.SlotCommands;
-import org.clusterarium.app.operation.SlotKeys;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand;
-import org.clusterarium.model.operation.OperationPace;
-import org.clusterarium.model.operation.OwnerEpochs;
-import org.clusterarium.model.operation.SlotMigration;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
-import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
-import org.clusterarium.model.operation.SlotSituation;
-import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
-import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotSet;
-import org.jspecify.annotations.Nullable;
 
 /** Sends the commands of a {@link SlotMigrationPipeline}, and hands the replies back to it. Belongs to the thread of the runner. */
 final class PipelineDriver implements StepIo.Machine {
@@ -103,10 +75,8 @@ final class PipelineDriver implements StepIo.Machine {
             sendNow(envelope.node(), requests);
             return;
         }
-        long pause =
-                Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(MAX_DOUBLINGS, envelope.attempt() - 1));
-        context
-                .time()
+        long pause = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(MAX_DOUBLINGS, envelope.attempt() - 1));
+        context.time()
                 .after(
                         TimeUnit.MILLISECONDS.toNanos(pause),
                         () -> context.inbox().execute(() -> sendNow(envelope.node(), requests)));
@@ -115,8 +85,7 @@ final class PipelineDriver implements StepIo.Machine {
     private void sendNow(NodeId node, List<Request> requests) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
-        CompletionStage<List<NodeReply>> sent = isThird(node)
-                        && context.silent.contains(node)
+        CompletionStage<List<NodeReply>> sent = isThird(node) && context.silent.contains(node)
                 ? CompletableFuture.completedStage(Collections.nCopies(
                         commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
                 : context.gateway().sendAll(context.addressOf(node), commands);

@@ -1,16 +1,13 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.Reason;
-import java.util.List;
-import java.util.Objects;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.topology.NodeAddress;
 
 /** {@link SentinelStep.Prefer}. Sentinels read the priority with INFO, every ten seconds. */
 record PreferStep(SentinelStep.Prefer step) implements Step {

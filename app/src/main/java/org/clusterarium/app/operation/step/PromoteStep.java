@@ -1,15 +1,10 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import java.util.stream.IntStream;
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -18,8 +13,11 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.Failover} outside a cluster. A living master hands over by itself (FAILOVER, redis 6.2): it stops writes, waits for the replica
@@ -35,7 +33,8 @@ final class PromoteStep implements Step {
      * Errors of FAILOVER after which the next poll tells more: it runs already, the master has not heard yet that the replica has its copy, or the master has
      * handed over since the last poll.
      */
-    private static final List<String> PASSING_ERRORS = List.of("already in progress", "not online", "when server is a replica");
+    private static final List<String> PASSING_ERRORS =
+            List.of("already in progress", "not online", "when server is a replica");
 
     private final StepContext context;
     private final PlanStep.Failover step;
@@ -54,7 +53,9 @@ final class PromoteStep implements Step {
         master = context.addressOf(step.master());
         replica = context.addressOf(step.replica());
         listed = replica;
-        members = Stream.concat(Stream.of(master, replica), context.members().stream()).distinct().toList();
+        members = Stream.concat(Stream.of(master, replica), context.members().stream())
+                .distinct()
+                .toList();
     }
 
     /** What a server answers to INFO. */
@@ -116,7 +117,9 @@ final class PromoteStep implements Step {
 
     private static List<Server> poll(StepIo io, List<NodeAddress> servers) {
         List<NodeReply> replies = io.askEach(servers, StepIo.INFO);
-        return IntStream.range(0, servers.size()).mapToObj(i -> new Server(servers.get(i), replies.get(i))).toList();
+        return IntStream.range(0, servers.size())
+                .mapToObj(i -> new Server(servers.get(i), replies.get(i)))
+                .toList();
     }
 
     private static void requireAnswer(Server server, NodeId node) {
@@ -145,7 +148,13 @@ final class PromoteStep implements Step {
         listed = listedAddress(io, old, candidate);
         NodeReply reply = io.ask(
                 step.master(),
-                NodeCommand.of("FAILOVER", "TO", listed.host(), Integer.toString(listed.port()), "TIMEOUT", Long.toString(HANDING_OVER_MILLIS)));
+                NodeCommand.of(
+                        "FAILOVER",
+                        "TO",
+                        listed.host(),
+                        Integer.toString(listed.port()),
+                        "TIMEOUT",
+                        Long.toString(HANDING_OVER_MILLIS)));
         if (!(reply instanceof NodeReply.Error error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
             requireAccepted(reply);
         }
@@ -162,9 +171,11 @@ final class PromoteStep implements Step {
         List<NodeAddress> replicas = InfoReply.of(old.reply()).connectedReplicas();
         List<NodeAddress> strange = replicas.stream()
                 .filter(one -> one.port() == replica.port())
-                .filter(one -> members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
+                .filter(one ->
+                        members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
                 .toList();
-        if (strange.isEmpty() || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
+        if (strange.isEmpty()
+                || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
             return listed;
         }
         return poll(io, strange).stream()
@@ -172,14 +183,18 @@ final class PromoteStep implements Step {
                 .map(Server::address)
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        PlanObstacle.OTHER_NAME, step.master(), step.replica(), strange.getFirst().hostAndPort()));
+                        PlanObstacle.OTHER_NAME,
+                        step.master(),
+                        step.replica(),
+                        strange.getFirst().hostAndPort()));
     }
 
     /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */
     private boolean redirectReplicas(StepIo io, List<Server> servers) {
         List<Question> orders = servers.stream()
                 .filter(one -> one.follows(master) || one.follows(listed) && !one.follows(replica))
-                .flatMap(one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
+                .flatMap(
+                        one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
                 .toList();
         io.askAll(orders);
         return !orders.isEmpty();

@@ -1,8 +1,6 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.Optional;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -10,6 +8,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Replicate}: CLUSTER REPLICATE, for which a newcomer may have to hear of its master first; outside a cluster REPLICAOF. */
@@ -35,10 +35,12 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         while (!followsAlready(io)) {
             NodeReply reply = context.isCluster()
                     ? io.ask(step.node(), command(step.master()))
-                    : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master()))).getFirst();
+                    : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))
+                            .getFirst();
             if (reply.isOk()) {
                 return;
-            } else if (!(reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node"))) {
+            } else if (!(reply instanceof NodeReply.Error refused
+                    && refused.message().contains("Unknown node"))) {
                 throw new RefusedException(PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.said(reply));
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));

@@ -1,19 +1,18 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import java.util.Optional;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.app.operation.ServerQuery;
 import java.util.EnumSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 
@@ -37,7 +36,10 @@ record ResetStep(PlanStep.Reset step) implements Step {
     @Override
     public void run(StepIo io) {
         if (view(io).filter(view -> isOfThisCluster(view, io.context())).isPresent()) {
-            io.require(step.node(), PlanObstacle.NOT_RESET, NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
+            io.require(
+                    step.node(),
+                    PlanObstacle.NOT_RESET,
+                    NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
             new DataFile(io, step.node()).renew();
         }
     }
@@ -49,7 +51,8 @@ record ResetStep(PlanStep.Reset step) implements Step {
             NodeReply reply = io.ask(step.node(), ServerQuery.VIEW);
             if (!(reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind()))) {
                 return Optional.of(ClusterNodesParser.parse(reply.text()
-                        .orElseThrow(() -> new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.said(reply)))));
+                        .orElseThrow(
+                                () -> new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.said(reply)))));
             } else if (deadline.isOver()) {
                 return Optional.empty();
             }

@@ -1,9 +1,8 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.operation.backup.DataRestore;
 import org.clusterarium.app.operation.backup.TargetCluster;
 import org.clusterarium.model.operation.Verification;
@@ -22,13 +21,16 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
     @Override
     public void needs(RequiredRights rights) {
         rights.viewOfAll();
-        context.now().owners().forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
+        context.now()
+                .owners()
+                .forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
         masters().forEach(master -> rights.atEach(context.replicasOf(master), "info"));
     }
 
     private List<NodeId> masters() {
         ClusterTopology now = context.now();
-        return (now.has(Capability.SLOTS) ? now.owners() : now.masters()).stream().map(ClusterNode::id).toList();
+        return (now.has(Capability.SLOTS) ? now.owners() : now.masters())
+                .stream().map(ClusterNode::id).toList();
     }
 
     @Override

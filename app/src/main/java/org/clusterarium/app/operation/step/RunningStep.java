@@ -1,10 +1,10 @@
 package org.clusterarium.app.operation.step;
 
-import org.slf4j.LoggerFactory;
-import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Reason;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A {@link Step} as the runner sees it, from its start to its end. All methods belong to the thread of the runner. */
 public final class RunningStep {

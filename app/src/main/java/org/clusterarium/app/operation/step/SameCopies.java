@@ -1,15 +1,10 @@
 package org.clusterarium.app.operation.step;
 
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.operation.SlotKeys.SlotPlace;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -37,7 +32,8 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
     /** Whether each key of the slots that both have is the same at both; false also if they cannot be compared. */
     boolean in(SlotSet slots) {
         for (SlotPlace place : SlotPlace.in(slots, io.context().capabilities().databases())) {
-            NodeReply listed = io.askIn(place.database(), source, List.of(place.list(MAX_KEYS + 1))).getFirst();
+            NodeReply listed = io.askIn(place.database(), source, List.of(place.list(MAX_KEYS + 1)))
+                    .getFirst();
             if (!(listed instanceof NodeReply.Array) || listed.items().size() > MAX_KEYS) {
                 return false;
             }
@@ -57,7 +53,10 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
                 .filter(i -> !exists.get(i).equals(new NodeReply.Int(0)))
                 .mapToObj(keys::get)
                 .toList();
-        List<NodeReply> atSource = io.askIn(database, source, both.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList());
+        List<NodeReply> atSource = io.askIn(
+                database,
+                source,
+                both.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList());
         List<NodeReply> atTarget = askTarget(database, "DUMP", both);
         return IntStream.range(0, both.size()).allMatch(i -> areSame(atSource.get(i), atTarget.get(i)));
     }
@@ -65,7 +64,13 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
     /** Sends a command for each key after ASKING, and returns the replies to these commands. */
     private List<NodeReply> askTarget(int database, String name, List<byte[]> keys) {
         List<NodeReply> replies = io.askIn(
-                database, target, keys.stream().flatMap(key -> Stream.of(StepIo.ASKING, NodeCommand.ofKey(name, key))).toList());
-        return IntStream.range(0, keys.size()).mapToObj(i -> replies.get(2 * i + 1)).toList();
+                database,
+                target,
+                keys.stream()
+                        .flatMap(key -> Stream.of(StepIo.ASKING, NodeCommand.ofKey(name, key)))
+                        .toList());
+        return IntStream.range(0, keys.size())
+                .mapToObj(i -> replies.get(2 * i + 1))
+                .toList();
     }
 }

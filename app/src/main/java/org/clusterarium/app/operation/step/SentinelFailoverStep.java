@@ -1,23 +1,19 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.RefusedException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.clusterarium.app.operation.ServerRole;
 import org.clusterarium.app.servers.survey.SentinelTrials;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
@@ -104,7 +100,8 @@ final class SentinelFailoverStep implements Step {
 
     /** Sends SENTINEL FAILOVER. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
     private void order(StepIo io, WritePause pause, FailoverPoll poll) {
-        boolean isOrderly = step.mode() == FailoverMode.ORDERLY && poll.ofMaster().isPresent();
+        boolean isOrderly =
+                step.mode() == FailoverMode.ORDERLY && poll.ofMaster().isPresent();
         if (isOrderly && (orderCoordinated(io) || !pauseUntilInSync(io, pause))) {
             return;
         }
@@ -121,12 +118,15 @@ final class SentinelFailoverStep implements Step {
 
     /** Returns false if the Sentinel does not know the word, or if its user at the master lacks the rights and would try in vain. */
     private boolean orderCoordinated(StepIo io) {
-        return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION)).denied().isEmpty()
+        return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION))
+                        .denied()
+                        .isEmpty()
                 && isAccepted(io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED")));
     }
 
     private static boolean isAccepted(NodeReply reply) {
-        return reply.isOk() || reply instanceof NodeReply.Error refused && refused.code().equals("INPROG");
+        return reply.isOk()
+                || reply instanceof NodeReply.Error refused && refused.code().equals("INPROG");
     }
 
     /**
@@ -170,7 +170,10 @@ final class SentinelFailoverStep implements Step {
             }
             if (poll.thirdMaster().isPresent()) {
                 replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
-            } else if (poll.isReplicaMaster() && !poll.named().isEmpty() && demoteOldMaster(io, poll) && poll.allNameReplica()) {
+            } else if (poll.isReplicaMaster()
+                    && !poll.named().isEmpty()
+                    && demoteOldMaster(io, poll)
+                    && poll.allNameReplica()) {
                 return poll;
             }
             requireTime(io);
@@ -183,7 +186,9 @@ final class SentinelFailoverStep implements Step {
         if (poll.changes() > pausedChanges) {
             doubt(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
         }
-        boolean isDemoted = poll.ofMaster().filter(info -> !ServerRole.follows(info, replica)).isEmpty();
+        boolean isDemoted = poll.ofMaster()
+                .filter(info -> !ServerRole.follows(info, replica))
+                .isEmpty();
         if (!isDemoted) {
             io.ask(master, ServerRole.follow(replica));
         }
@@ -208,7 +213,8 @@ final class SentinelFailoverStep implements Step {
     /** @param hasTimeout true after the order: clients wait then, and the replica may hang */
     private FailoverPoll poll(StepIo io, boolean hasTimeout) {
         List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
-        return new FailoverPoll(replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
+        return new FailoverPoll(
+                replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
     }
 
     /** Throws {@link RefusedException} unless the failover can be ordered. */
@@ -218,13 +224,17 @@ final class SentinelFailoverStep implements Step {
         } else if (poll.thirdMaster().isPresent()) {
             throw otherPromoted(poll);
         } else if (poll.ofReplica().isEmpty()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.said(poll.replies().getFirst()));
+            throw new RefusedException(
+                    PlanObstacle.GIVES_NO_ANSWER,
+                    step.replica(),
+                    Reason.said(poll.replies().getFirst()));
         }
         return poll;
     }
 
     private static RefusedException otherPromoted(FailoverPoll poll) {
-        return new RefusedException(PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
+        return new RefusedException(
+                PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
     }
 
     private void requireTime(StepIo io) {

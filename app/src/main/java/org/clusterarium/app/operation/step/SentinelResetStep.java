@@ -1,12 +1,12 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
@@ -35,9 +35,11 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         }
         // the next Sentinel is not reset before this one can take part in a failover again
         do {
-            deadline.retry(Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            deadline.retry(
+                    Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
             master = report(io);
-        } while (master.usableSentinels() <= step.others() || master.promotableReplicas().size() < step.replicas());
+        } while (master.usableSentinels() <= step.others()
+                || master.promotableReplicas().size() < step.replicas());
     }
 
     private MasterReport report(StepIo io) {
@@ -46,6 +48,7 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
     }
 
     private RefusedException refusal(NodeReply reply) {
-        return new RefusedException(PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.said(reply));
+        return new RefusedException(
+                PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.said(reply));
     }
 }

@@ -3,7 +3,6 @@ package org.clusterarium.app.operation.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.parse.InfoReply;
@@ -41,14 +40,16 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
             } else if (hasFoundOthers(replies)) {
                 return;
             } else {
-                deadline.retry(Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+                deadline.retry(Reason.of(
+                        PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
             }
         }
     }
 
     /** Waits until the person has restarted the Sentinel. Returns its run id from before. */
     private String handOver(StepIo io) {
-        NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO))).getFirst();
+        NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO)))
+                .getFirst();
         io.progress().waitsForPerson = true;
         while (!io.takeProceed()) {
             io.sleep(POLL_INTERVAL);
@@ -63,7 +64,11 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
 
     private Optional<Reason> difference(String runIdBefore, String info) {
         return new RestartCheck(context.notes(), step.version())
-                .ofSentinel(step.sentinel().hostAndPort(), runIdBefore, runId(info), NodeInfo.parse(info).version());
+                .ofSentinel(
+                        step.sentinel().hostAndPort(),
+                        runIdBefore,
+                        runId(info),
+                        NodeInfo.parse(info).version());
     }
 
     /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
@@ -76,7 +81,8 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
 
     private boolean hasFoundOthers(List<NodeReply> replies) {
         return SentinelQuery.master(replies, step.name())
-                .filter(master -> master.usableSentinels() > step.others() && master.promotableReplicas().size() >= step.replicas())
+                .filter(master -> master.usableSentinels() > step.others()
+                        && master.promotableReplicas().size() >= step.replicas())
                 .isPresent();
     }
 }

@@ -1,8 +1,8 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.check.ConfigurationCheck;
@@ -27,8 +27,9 @@ final class ServerNotes {
 
     /** Sends the same commands to all nodes at once, and returns the replies of each node. A server that hangs is not waited for. */
     static List<List<NodeReply>> ask(StepIo io, List<NodeId> nodes, List<NodeCommand> commands) {
-        List<NodeReply> replies = io.askWithTimeout(
-                nodes.stream().flatMap(node -> io.questions(node, commands).stream()).toList());
+        List<NodeReply> replies = io.askWithTimeout(nodes.stream()
+                .flatMap(node -> io.questions(node, commands).stream())
+                .toList());
         return IntStream.range(0, nodes.size())
                 .mapToObj(i -> replies.subList(i * commands.size(), (i + 1) * commands.size()))
                 .toList();

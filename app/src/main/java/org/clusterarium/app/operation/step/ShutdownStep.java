@@ -1,14 +1,13 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 
 /** {@link PlanStep.Shutdown}: done when no server listens there any more. */
 record ShutdownStep(PlanStep.Shutdown step) implements Step {

@@ -1,12 +1,12 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.plan.RefusedException;
 import java.util.List;
 import org.clusterarium.app.operation.SlotCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -57,7 +57,8 @@ abstract class SlotTableStep implements Step {
             List<NodeReply> replies = io.ask(node, commands);
             refusal = StepIo.refusal(replies).map(Reason::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
             // servers before 7.0
-            knowsNoRanges |= replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
+            knowsNoRanges |=
+                    replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
             if (attempts > 1) {
                 io.sleep(StepIo.POLL_INTERVAL);
             }

@@ -1,12 +1,6 @@
 package org.clusterarium.app.operation.step;
 
-import java.util.List;
-import java.util.Optional;
-import org.clusterarium.app.operation.verify.MoveCheck;
-import org.clusterarium.model.operation.OperationEvent;
-import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
 
 /**

@@ -1,29 +1,29 @@
 package org.clusterarium.app.operation.step;
 
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.topology.ClusterTopology;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import org.clusterarium.model.text.Failures;
-import java.util.List;
-import org.clusterarium.model.topology.NodeAddress;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.deployment.NodeReply;
-import java.util.Optional;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.app.operation.ServerQuery;
-import java.util.function.Supplier;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * How a step asks servers and waits. Every such method blocks the step, and lets the runner and other steps work meanwhile. A server that cannot be asked
@@ -113,12 +113,15 @@ public final class StepIo {
 
     /** The commands as questions for a node. */
     List<Question> questions(NodeId node, List<NodeCommand> commands) {
-        return commands.stream().map(command -> new Question(context.addressOf(node), command)).toList();
+        return commands.stream()
+                .map(command -> new Question(context.addressOf(node), command))
+                .toList();
     }
 
     /** Sends one command to several servers at once. */
     List<NodeReply> askEach(List<NodeAddress> servers, NodeCommand command) {
-        return askAll(servers.stream().map(server -> new Question(server, command)).toList());
+        return askAll(
+                servers.stream().map(server -> new Question(server, command)).toList());
     }
 
     /** Sends all commands at once, those of one server in this order. The replies have the order of the questions. */
@@ -133,9 +136,11 @@ public final class StepIo {
 
     /** Sends all commands at once, and waits two seconds at most. A server that hangs counts as unreachable then. */
     List<NodeReply> askWithTimeout(List<Question> questions) {
-        NodeReply late = new NodeReply.Unreachable("no answer within " + REPLY_TIMEOUT_MILLIS + " ms", TroubleKind.LOST);
+        NodeReply late =
+                new NodeReply.Unreachable("no answer within " + REPLY_TIMEOUT_MILLIS + " ms", TroubleKind.LOST);
         return awaitAll(questions.stream()
-                .map(question -> context.time().within(REPLY_TIMEOUT_MILLIS, send(question).copy(), late))
+                .map(question -> context.time()
+                        .within(REPLY_TIMEOUT_MILLIS, send(question).copy(), late))
                 .toList());
     }
 
@@ -181,8 +186,8 @@ public final class StepIo {
      */
     ClusterTopology view(NodeId node) {
         NodeReply reply = ask(node, ServerQuery.VIEW);
-        return ClusterNodesParser.parse(
-                reply.text().orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.said(reply))));
+        return ClusterNodesParser.parse(reply.text()
+                .orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.said(reply))));
     }
 
     /** Returns how nodes see the cluster. Those that do not answer are left out. */
@@ -202,7 +207,10 @@ public final class StepIo {
     }
 
     private CompletableFuture<NodeReply> send(Question question) {
-        return context.gateway().send(question.node(), question.command()).toCompletableFuture().exceptionally(StepIo::notSent);
+        return context.gateway()
+                .send(question.node(), question.command())
+                .toCompletableFuture()
+                .exceptionally(StepIo::notSent);
     }
 
     private static NodeReply notSent(Throwable refused) {
@@ -266,7 +274,8 @@ public final class StepIo {
 
     /** A pause for what may be over in a moment: a tenth of the time since the step began, from 10 to 100 ms. */
     Duration shortPause() {
-        return Duration.ofNanos(Math.clamp(elapsed().toNanos() / 10, POLL_INTERVAL.toNanos() / 10, POLL_INTERVAL.toNanos()));
+        return Duration.ofNanos(
+                Math.clamp(elapsed().toNanos() / 10, POLL_INTERVAL.toNanos() / 10, POLL_INTERVAL.toNanos()));
     }
 
     /** Waits at a safe point. The pause is shorter if a stop is requested, or a person says to go on. */

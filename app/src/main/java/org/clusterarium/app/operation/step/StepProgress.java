@@ -2,11 +2,11 @@ package org.clusterarium.app.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.model.operation.OperationEvent;
-import java.util.Optional;
-import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Reason;
 
 /** What a running step has done, checked and noted so far. The step writes it, and the runner reads it while the step waits. */
 public final class StepProgress {

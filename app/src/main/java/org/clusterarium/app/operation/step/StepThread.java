@@ -2,8 +2,8 @@ package org.clusterarium.app.operation.step;
 
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The virtual thread of one step. It runs only while the runner waits for it, and hands control back whenever it waits itself. So steps need no locks, the

@@ -1,17 +1,15 @@
 package org.clusterarium.app.operation.step;
 
-import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
 import org.clusterarium.app.operation.OperationContext.StepTime;
 import org.clusterarium.app.operation.verify.FormatProbe;
 import org.clusterarium.app.operation.verify.MoveCheck;
 import org.clusterarium.app.operation.verify.ServerReader;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -121,7 +119,11 @@ final class VerifiedMoveStep implements Step {
                 .format(move.source())
                 .known()
                 .flatMap(format -> new FormatProbe(reader, move)
-                        .refusal(format.written(), isAtomic() ? "RESTORE" : "RESTORE-ASKING", replicas(), context.behind));
+                        .refusal(
+                                format.written(),
+                                isAtomic() ? "RESTORE" : "RESTORE-ASKING",
+                                replicas(),
+                                context.behind));
     }
 
     private List<NodeId> replicas() {
@@ -143,7 +145,9 @@ final class VerifiedMoveStep implements Step {
         note(found);
         // an eviction explains missing keys and a full memory, so it is named first
         requireNone(Verification.firstFailure(evicted)
-                .or(() -> unfinished.filter(end -> !(end instanceof StepIo.Stopped)).map(Reason::of))
+                .or(() -> unfinished
+                        .filter(end -> !(end instanceof StepIo.Stopped))
+                        .map(Reason::of))
                 .or(() -> Verification.firstFailure(found)));
         if (unfinished.isPresent()) {
             throw unfinished.get();

@@ -1,21 +1,19 @@
 package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
-import org.clusterarium.model.deployment.NodeCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
@@ -28,8 +26,9 @@ import org.clusterarium.model.topology.NodeId;
  */
 final class VerifyRestartStep implements Step {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final List<NodeCommand> QUESTIONS =
-            Stream.concat(ServerNotes.QUESTIONS.stream(), Stream.of(ServerQuery.VIEW)).toList();
+    private static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    ServerNotes.QUESTIONS.stream(), Stream.of(ServerQuery.VIEW))
+            .toList();
 
     private final List<NodeId> nodes;
     private final RestartCheck check;
@@ -79,13 +78,16 @@ final class VerifyRestartStep implements Step {
      * @param replies of each node, the last of them its view
      */
     private Optional<Reason> absence(StepIo io, List<List<NodeReply>> replies) {
-        List<ClusterTopology> views = ServerQuery.views(replies.stream().map(List::getLast).toList()).stream()
+        List<ClusterTopology> views = ServerQuery.views(
+                        replies.stream().map(List::getLast).toList())
+                .stream()
                 .map(NodeView::topology)
                 .filter(view -> view.has(Capability.BUS))
                 .toList();
         AwaitReturnStep.requireSameIds(nodes, io.context(), views);
         return IntStream.range(0, nodes.size())
-                .mapToObj(i -> AwaitReturnStep.notLoaded(nodes.get(i), replies.get(i).getFirst()))
+                .mapToObj(i ->
+                        AwaitReturnStep.notLoaded(nodes.get(i), replies.get(i).getFirst()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -2,9 +2,9 @@ package org.clusterarium.app.operation.step;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.NodeId;
-import java.util.stream.Stream;
 
 /**
  * Lets the writers of a master wait (CLIENT PAUSE WRITE), until this is closed. The step cannot be stopped meanwhile. The server also ends the pause by
@@ -31,7 +31,8 @@ final class WritePause implements AutoCloseable {
         isOpen = true;
         began = io.elapsed();
         io.deferStop(true);
-        return io.ask(master, NodeCommand.of("CLIENT", "PAUSE", Long.toString(length.toMillis()), "WRITE")).isOk();
+        return io.ask(master, NodeCommand.of("CLIENT", "PAUSE", Long.toString(length.toMillis()), "WRITE"))
+                .isOk();
     }
 
     boolean isOpen() {

@@ -62,9 +62,8 @@ final class SentinelReadBack {
     private Optional<Map<String, NodeReply>> master(NodeAddress sentinel, String name) {
         return reader.require(sentinel, NodeCommand.of("SENTINEL", "MASTERS")).items().stream()
                 .map(NodeReply::fields)
-                .filter(fields -> fields.getOrDefault("name", new NodeReply.Nil())
-                        .exact()
-                        .equals(name))
+                .filter(fields ->
+                        fields.getOrDefault("name", new NodeReply.Nil()).exact().equals(name))
                 .findFirst();
     }
 }

@@ -101,7 +101,8 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     public SimulatedSession turnOff(
             VirtualLab.Options options, SessionWork.Maker worker, double speed, IntConsumer progress) {
         long sinceMicros = options.origin().orElseThrow().atMicros() - VirtualClock.START_MICROS;
-        long restMicros = speed > 0 || formed.join().lab().nodes().size() > MAX_NODES_FOR_THREE_RUNS ? 0 : SHOWN_AHEAD_MICROS;
+        long restMicros =
+                speed > 0 || formed.join().lab().nodes().size() > MAX_NODES_FOR_THREE_RUNS ? 0 : SHOWN_AHEAD_MICROS;
         turning.incrementAndGet();
         SimulatedSession future = start(
                 clock -> VirtualLab.ahead(
@@ -126,8 +127,10 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
             long shown = Math.min(micros, lab.nowMicros());
             boolean isSettled = turning.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
             // while a large cluster runs, a second run would take the processor that the window needs
-            if (isSettled && lab.nodes().size() <= (pace.speed() > 0 ? MAX_NODES_FOR_THREE_RUNS : MAX_NODES_FOR_TWO_RUNS)) {
-                OptionalLong fault = lab.nodes().size() > MAX_NODES_FOR_THREE_RUNS ? OptionalLong.empty() : lastFault(lab, shown);
+            if (isSettled
+                    && lab.nodes().size() <= (pace.speed() > 0 ? MAX_NODES_FOR_THREE_RUNS : MAX_NODES_FOR_TWO_RUNS)) {
+                OptionalLong fault =
+                        lab.nodes().size() > MAX_NODES_FOR_THREE_RUNS ? OptionalLong.empty() : lastFault(lab, shown);
                 standby.stayAt(shown - VirtualClock.START_MICROS, fault);
             }
         }

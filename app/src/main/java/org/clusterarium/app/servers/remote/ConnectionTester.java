@@ -106,7 +106,8 @@ public final class ConnectionTester {
         List<NodeAddress> watched = reachable(watching);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
-                : NodeObservation.inGroups(new Survey(gateway.forPolling(), settings.addressMap()).of(watched), watching);
+                : NodeObservation.inGroups(
+                        new Survey(gateway.forPolling(), settings.addressMap()).of(watched), watching);
         List<SeedAnswer> seeds = settings.seeds().stream()
                 .map(seed -> ofSentinel(seed, watching, answers).orElseGet(() -> seed(seed, answers)))
                 .toList();

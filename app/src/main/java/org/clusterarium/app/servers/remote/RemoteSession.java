@@ -1,8 +1,5 @@
 package org.clusterarium.app.servers.remote;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import org.clusterarium.model.watch.SharedSurveys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.GatewayOptions.Tunnel;
 import org.clusterarium.app.servers.NodeSecret;
@@ -65,6 +64,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NodeGauge;
 import org.clusterarium.model.watch.ServerConsole;
+import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.model.watch.SlotGauge;
 
 /**
@@ -251,7 +251,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return latest().topology().nodes().stream()
                 .collect(Collectors.toMap(
                         ClusterNode::id,
-                        node -> gateway.forPolling().own(routes().reachable(node.id(), node.address())).answered()));
+                        node -> gateway.forPolling()
+                                .own(routes().reachable(node.id(), node.address()))
+                                .answered()));
     }
 
     /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */

@@ -298,18 +298,25 @@ public final class Inspector {
 
     /** Servers before 7.0 take only one parameter at a time. So do some that only report a newer version. */
     private List<NodeReply> configGet(NodeObservation server) {
-        List<String> parameters = Stream.concat(ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
+        List<String> parameters = Stream.concat(
+                        ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                 .toList();
-        if (ReportedVersion.named(server.info().version()).filter(version -> version.isAtLeast(7, 0)).isPresent()) {
-            String[] words = Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
+        if (ReportedVersion.named(server.info().version())
+                .filter(version -> version.isAtLeast(7, 0))
+                .isPresent()) {
+            String[] words =
+                    Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
             List<NodeReply> replies = questions.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
-            if (replies.stream().noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {
+            if (replies.stream()
+                    .noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {
                 return replies;
             }
         }
         return questions.ask(
                 server.address(),
-                parameters.stream().map(parameter -> NodeCommand.of("CONFIG", "GET", parameter)).toList());
+                parameters.stream()
+                        .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
+                        .toList());
     }
 
     private static long number(String text) {

@@ -77,9 +77,8 @@ public final class SentinelSurvey {
         first.forEach(address -> next.putIfAbsent(address.hostAndPort(), address));
         Map<String, Optional<NodeId>> told = new LinkedHashMap<>();
         while (!next.isEmpty() && reports.size() < MAX_SENTINELS) {
-            List<NodeAddress> asked = next.values().stream()
-                    .limit(MAX_SENTINELS - reports.size())
-                    .toList();
+            List<NodeAddress> asked =
+                    next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
             next.clear();
             NodeQueries.each(asked, this::read).forEach((address, answer) -> {
                 Optional<SentinelReport> report = answer.or(

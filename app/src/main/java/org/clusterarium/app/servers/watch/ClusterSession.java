@@ -1,6 +1,5 @@
 package org.clusterarium.app.servers.watch;
 
-import org.clusterarium.model.watch.SharedSurveys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +32,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.NodeGauge;
 import org.clusterarium.model.watch.ServerConsole;
+import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.model.watch.SlotGauge;
 
 /** A cluster that is being watched: a gateway to its nodes, a poller, and the timeline that grows from them. */

@@ -243,9 +243,10 @@ public final class TopologyPoller implements AutoCloseable {
                         ? reader.readFigures(address, before)
                         : reader.read(address, Optional.ofNullable(before)))
                 // a Sentinel closes all connections of a server whose role it changes
-                .thenCompose(answer -> answer.isEmpty() && before != null && nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS
-                        ? reader.read(address, Optional.of(before))
-                        : CompletableFuture.completedStage(answer))
+                .thenCompose(answer ->
+                        answer.isEmpty() && before != null && nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS
+                                ? reader.read(address, Optional.of(before))
+                                : CompletableFuture.completedStage(answer))
                 .thenAccept(answer -> {
                     deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
                     answer.ifPresentOrElse(observation -> hear(address, observation), () -> lose(address, askedMicros));

@@ -71,8 +71,7 @@ class RightsTest {
                 return NodeReply.Text.of(isDenied ? "User ann has no permissions to run this command" : "OK");
             }
             NodeReply known = new NodeReply.Array(List.of());
-            return new NodeReply.Array(
-                    List.of(movesSlots ? known : new NodeReply.Nil(), new NodeReply.Nil()));
+            return new NodeReply.Array(List.of(movesSlots ? known : new NodeReply.Nil(), new NodeReply.Nil()));
         }
 
         @Override

@@ -181,7 +181,8 @@ class OperationServiceTest {
             assertThatThrownBy(() -> done(operations.start(other, OperationPace.FULL)))
                     .hasMessageContaining("is unfinished");
             cluster.everywhere("ACL", "SETUSER", "default", "-restore-asking");
-            assertThatThrownBy(() -> done(operations.resumeUnfinished(left.get(0).id(), OperationPace.FULL)))
+            assertThatThrownBy(
+                            () -> done(operations.resumeUnfinished(left.get(0).id(), OperationPace.FULL)))
                     .hasMessageContaining("+restore-asking");
             cluster.everywhere("ACL", "SETUSER", "default", "+@all");
             done(operations.resumeUnfinished(left.get(0).id(), OperationPace.FULL));
@@ -189,8 +190,8 @@ class OperationServiceTest {
             assertThat(slots(operations, id(cluster, 1))).isEqualTo(SHARE + SLOTS);
 
             leaveBehind(operations, id(cluster, 1), id(cluster, 2));
-            OperationProgress back =
-                    done(operations.rollBackUnfinished(done(operations.unfinished()).get(0).id(), OperationPace.FULL));
+            OperationProgress back = done(operations.rollBackUnfinished(
+                    done(operations.unfinished()).get(0).id(), OperationPace.FULL));
             assertThat(back.state().phase()).isEqualTo(OperationPhase.CANCELLED);
             leaveBehind(operations, id(cluster, 1), id(cluster, 2));
             UnfinishedOperation last = done(operations.unfinished()).get(0);

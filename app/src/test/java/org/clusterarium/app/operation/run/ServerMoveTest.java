@@ -115,7 +115,8 @@ class ServerMoveTest {
                 journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
                 send(session, cluster, asked, move.start());
             }
-            done(operations.resumeUnfinished(done(operations.unfinished()).getFirst().id(), OperationPace.FULL));
+            done(operations.resumeUnfinished(
+                    done(operations.unfinished()).getFirst().id(), OperationPace.FULL));
             Eventually.isTrue("keys travel", () -> cluster.sends(1));
             cluster.hold(false);
             awaitPhase(operations, OperationPhase.DONE);

@@ -107,8 +107,7 @@ class AgreementStepTest {
     private static RunningStep step(
             ServerGateway gateway, ClusterTopology now, List<PlannedNode> newcomers, PlanStep done) {
         Plan plan = new Plan(PlanKind.RESHARD, DeploymentIdentity.of(now), newcomers, List.of(done));
-        OperationContext servers =
-                new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, Path.of(""));
+        OperationContext servers = new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, Path.of(""));
         StepContext context = new StepContext(servers, plan, now, ServerCapabilities.MINIMAL, RunnerOptions.DEFAULT);
         context.follow(
                 OperationState.of(Operation.prepare("test", plan, now, 1))

@@ -52,9 +52,9 @@ class DeleteSlotsStepTest {
     private static RunningStep step(ServerGateway gateway, ClusterTopology now, NodeId owner, int slot) {
         PlanStep.DeleteSlots planned = new PlanStep.DeleteSlots(owner, SlotSet.ofSlots(List.of(slot)));
         Plan plan = new Plan(PlanKind.UNDO, DeploymentIdentity.of(now), List.of(), List.of(planned));
-        OperationContext servers =
-                new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, Path.of(""));
-        RunningStep step = RunningStep.start(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), new DeleteSlotsStep(planned));
+        OperationContext servers = new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, Path.of(""));
+        RunningStep step = RunningStep.start(
+                StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), new DeleteSlotsStep(planned));
         Eventually.isTrue("the step ends", step::isFinished);
         return step;
     }

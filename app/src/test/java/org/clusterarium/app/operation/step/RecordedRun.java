@@ -1,38 +1,38 @@
 package org.clusterarium.app.operation.step;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.topology.ClusterTopology;
-import java.util.stream.Collectors;
-import org.clusterarium.model.deployment.CommandPolicy;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.plan.DeploymentIdentity;
-import java.nio.file.Files;
-import java.io.IOException;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.clusterarium.app.operation.run.JournalFile;
-import org.clusterarium.model.deployment.LabNode;
-import java.util.List;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.app.operation.OperationContext;
+import org.clusterarium.app.operation.RunnerOptions;
+import org.clusterarium.app.operation.VirtualStepTime;
+import org.clusterarium.app.operation.run.JournalFile;
 import org.clusterarium.app.operation.run.OperationListener;
 import org.clusterarium.app.operation.run.OperationRunner;
+import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState;
-import java.nio.file.Path;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.app.operation.RunnerOptions;
-import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.app.operation.VirtualStepTime;
-import org.clusterarium.app.servers.NodeSecret.SecretSupplier;
-import org.clusterarium.model.operation.Operation;
 
 /** Runs steps in a simulation, disturbs one of their changing commands, and notes the changing commands. */
 final class RecordedRun implements ClusterGateway {
@@ -82,7 +82,10 @@ final class RecordedRun implements ClusterGateway {
             OperationState end = runner.run();
             commands.add(end.phase()
                     + end.steps(StepStatus.FAILED).stream()
-                            .map(step -> ": " + end.reason(step.number()).map(Reason::text).orElse(""))
+                            .map(step -> ": "
+                                    + end.reason(step.number())
+                                            .map(Reason::text)
+                                            .orElse(""))
                             .collect(Collectors.joining()));
         }
         return commands.stream().map(this::withNames).toList();
@@ -92,7 +95,8 @@ final class RecordedRun implements ClusterGateway {
         String named = line;
         for (int i = 0; i < lab.nodes().size(); i++) {
             LabNode node = lab.nodes().get(i);
-            named = named.replace(node.id().value(), "node" + i).replace(node.address().hostAndPort(), "node" + i);
+            named = named.replace(node.id().value(), "node" + i)
+                    .replace(node.address().hostAndPort(), "node" + i);
         }
         return named;
     }

@@ -2,38 +2,38 @@ package org.clusterarium.app.operation.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.topology.ClusterTopology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
-import org.clusterarium.model.plan.FailoverMode;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
-import org.clusterarium.simulator.lab.LabOptions;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.topology.NodeId;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.clusterarium.app.operation.step.RecordedRun.Disturbance;
+import org.clusterarium.model.check.SnapshotObservation;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.plan.SentinelStep;
-import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.check.SnapshotObservation;
-import java.util.stream.Stream;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.model.plan.ClusterPicture.Watching;
-import org.clusterarium.app.operation.step.RecordedRun.Disturbance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The changing commands of steps, in order: undisturbed, and with each {@link Disturbance} of each of their first commands. The files in
@@ -67,7 +67,8 @@ class StepTranscriptsTest {
         /** The masters are counted by their first slot. */
         NodeId master(int number) {
             return now().masters().stream()
-                    .sorted(Comparator.comparing(node -> node.slots().stream().min().orElse(0)))
+                    .sorted(Comparator.comparing(
+                            node -> node.slots().stream().min().orElse(0)))
                     .toList()
                     .get(number)
                     .id();
@@ -78,72 +79,130 @@ class StepTranscriptsTest {
         }
 
         List<NodeId> allBut(NodeId node) {
-            return now().nodes().stream().map(ClusterNode::id).filter(id -> !id.equals(node)).toList();
+            return now().nodes().stream()
+                    .map(ClusterNode::id)
+                    .filter(id -> !id.equals(node))
+                    .toList();
         }
 
         NodeAddress sentinel() {
-            return lab.latest().sentinels().addresses().values().stream().findFirst().orElseThrow();
+            return lab.latest().sentinels().addresses().values().stream()
+                    .findFirst()
+                    .orElseThrow();
         }
 
         Servers withKey() {
-            var unused = lab.gateway().send(now().node(master(0)).orElseThrow().address(), NodeCommand.of("SET", "bar", "1"));
+            var unused = lab.gateway()
+                    .send(now().node(master(0)).orElseThrow().address(), NodeCommand.of("SET", "bar", "1"));
             lab.runFor(100_000);
             return this;
         }
 
         List<PlanStep> sentinelFailover() {
             ClusterPicture picture = new ClusterPicture(
-                    now(), Map.of(), SnapshotObservation.facts(lab.latest()), SlotFigures.UNKNOWN, Watching.by(lab.latest().sentinels()));
-            return SentinelPlanner.failOver(picture, "mymaster", Optional.empty()).steps();
+                    now(),
+                    Map.of(),
+                    SnapshotObservation.facts(lab.latest()),
+                    SlotFigures.UNKNOWN,
+                    Watching.by(lab.latest().sentinels()));
+            return SentinelPlanner.failOver(picture, "mymaster", Optional.empty())
+                    .steps();
         }
     }
 
     static Stream<Case> cases() {
         return Stream.of(
-                new Case("failover", CLUSTER, on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY))),
-                new Case("failover-and-back", CLUSTER, on -> List.of(
-                        new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY),
-                        new PlanStep.AwaitReplica(on.master(0), on.replica()),
-                        new PlanStep.Failover(on.master(0), on.replica(), FailoverMode.ORDERLY))),
-                new Case("takeover", CLUSTER, on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.TAKEOVER))),
-                new Case("replicate", CLUSTER, on -> List.of(
-                        new PlanStep.Replicate(on.replica(), on.master(1)), new PlanStep.AwaitReplica(on.replica(), on.master(1)))),
-                new Case("remove-node", CLUSTER, on -> List.of(
-                        new PlanStep.Forget(on.replica(), on.allBut(on.replica())),
-                        new PlanStep.Reset(on.replica(), false),
-                        new PlanStep.AwaitAgreement(5),
-                        new PlanStep.Shutdown(on.replica()))),
-                new Case("meet", CLUSTER, on -> List.of(
-                        new PlanStep.Reset(on.replica(), false),
-                        new PlanStep.CopyFunctions(on.master(0), on.replica()),
-                        new PlanStep.Meet(on.replica(), on.master(1)))),
-                new Case("drop-copies", CLUSTER, on -> List.of(
-                        new PlanStep.Reset(on.replica(), false),
-                        new PlanStep.DropCopies(on.replica(), false, List.of(on.master(0))))),
-                new Case("configure", CLUSTER, on -> List.of(
-                        new PlanStep.Configure(on.master(0), "repl-timeout", "90", "60", true, true))),
-                new Case("configure-harm", CLUSTER, on -> List.of(
-                        new PlanStep.Configure(on.master(0), "min-replicas-to-write", "3", "0", true, true))),
-                new Case("delete-and-add-slots", CLUSTER, on -> List.of(
-                        new PlanStep.DeleteSlots(on.master(0), SLOT),
-                        new PlanStep.AddSlots(on.master(0), SLOT),
-                        new PlanStep.CloseSlots(on.master(0), SLOT))),
-                new Case("claim-slots-and-move-keys", CLUSTER, on -> List.of(
-                        new PlanStep.YieldSlots(on.withKey().master(0), on.master(1), SLOT),
-                        new PlanStep.ClaimSlots(on.master(1), SLOT),
-                        new PlanStep.MoveKeys(on.master(0), on.master(1), SLOT))),
-                new Case("delete-copies", CLUSTER, on -> List.of(
-                        new PlanStep.YieldSlots(on.withKey().master(0), on.master(1), SLOT),
-                        new PlanStep.ClaimSlots(on.master(1), SLOT),
-                        new PlanStep.DeleteCopies(on.master(0), on.master(1), SLOT, false))),
-                new Case("promote", WATCHED, on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY))),
-                new Case("detach", WATCHED, on -> List.of(
-                        new PlanStep.Detach(on.replica(), on.master(0)), new PlanStep.Replicate(on.replica(), on.master(0)))),
+                new Case(
+                        "failover",
+                        CLUSTER,
+                        on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY))),
+                new Case(
+                        "failover-and-back",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY),
+                                new PlanStep.AwaitReplica(on.master(0), on.replica()),
+                                new PlanStep.Failover(on.master(0), on.replica(), FailoverMode.ORDERLY))),
+                new Case(
+                        "takeover",
+                        CLUSTER,
+                        on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.TAKEOVER))),
+                new Case(
+                        "replicate",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Replicate(on.replica(), on.master(1)),
+                                new PlanStep.AwaitReplica(on.replica(), on.master(1)))),
+                new Case(
+                        "remove-node",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Forget(on.replica(), on.allBut(on.replica())),
+                                new PlanStep.Reset(on.replica(), false),
+                                new PlanStep.AwaitAgreement(5),
+                                new PlanStep.Shutdown(on.replica()))),
+                new Case(
+                        "meet",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Reset(on.replica(), false),
+                                new PlanStep.CopyFunctions(on.master(0), on.replica()),
+                                new PlanStep.Meet(on.replica(), on.master(1)))),
+                new Case(
+                        "drop-copies",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Reset(on.replica(), false),
+                                new PlanStep.DropCopies(on.replica(), false, List.of(on.master(0))))),
+                new Case(
+                        "configure",
+                        CLUSTER,
+                        on -> List.of(new PlanStep.Configure(on.master(0), "repl-timeout", "90", "60", true, true))),
+                new Case(
+                        "configure-harm",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.Configure(on.master(0), "min-replicas-to-write", "3", "0", true, true))),
+                new Case(
+                        "delete-and-add-slots",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.DeleteSlots(on.master(0), SLOT),
+                                new PlanStep.AddSlots(on.master(0), SLOT),
+                                new PlanStep.CloseSlots(on.master(0), SLOT))),
+                new Case(
+                        "claim-slots-and-move-keys",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.YieldSlots(on.withKey().master(0), on.master(1), SLOT),
+                                new PlanStep.ClaimSlots(on.master(1), SLOT),
+                                new PlanStep.MoveKeys(on.master(0), on.master(1), SLOT))),
+                new Case(
+                        "delete-copies",
+                        CLUSTER,
+                        on -> List.of(
+                                new PlanStep.YieldSlots(on.withKey().master(0), on.master(1), SLOT),
+                                new PlanStep.ClaimSlots(on.master(1), SLOT),
+                                new PlanStep.DeleteCopies(on.master(0), on.master(1), SLOT, false))),
+                new Case(
+                        "promote",
+                        WATCHED,
+                        on -> List.of(new PlanStep.Failover(on.replica(), on.master(0), FailoverMode.ORDERLY))),
+                new Case(
+                        "detach",
+                        WATCHED,
+                        on -> List.of(
+                                new PlanStep.Detach(on.replica(), on.master(0)),
+                                new PlanStep.Replicate(on.replica(), on.master(0)))),
                 new Case("sentinel-failover", WATCHED, Servers::sentinelFailover),
-                new Case("sentinel-settings", WATCHED, on -> List.of(
-                        new SentinelStep.Prefer("mymaster", on.replica(), 1, 100, false, List.of(on.sentinel())),
-                        new SentinelStep.Set("mymaster", "quorum", "3", "2", on.sentinel()),
-                        new SentinelStep.Reset("mymaster", on.sentinel(), 2, 2))));
+                new Case(
+                        "sentinel-settings",
+                        WATCHED,
+                        on -> List.of(
+                                new SentinelStep.Prefer(
+                                        "mymaster", on.replica(), 1, 100, false, List.of(on.sentinel())),
+                                new SentinelStep.Set("mymaster", "quorum", "3", "2", on.sentinel()),
+                                new SentinelStep.Reset("mymaster", on.sentinel(), 2, 2))));
     }
 
     @ParameterizedTest

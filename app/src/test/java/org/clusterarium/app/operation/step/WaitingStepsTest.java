@@ -63,8 +63,8 @@ class WaitingStepsTest {
 
     @Test
     void afterSecondsItIsToldWhichNodeIsWaitedFor() {
-        RunningStep step = start(
-                context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
+        RunningStep step =
+                start(context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
         clock.pass(1);
         assertThat(step.awaited()).isEmpty();
         clock.pass(4);
@@ -115,8 +115,7 @@ class WaitingStepsTest {
                             default -> new NodeReply.Unreachable("connection refused", TroubleKind.LOST);
                         }),
                 "");
-        RunningStep step = start(
-                context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
+        RunningStep step = start(context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
         assertThat(step.failure()).hasValueSatisfying(why -> {
             assertThat(why.what()).isEqualTo(PlanObstacle.LISTS_NO_KEYS);
             assertThat(why.text()).endsWith(": connection refused").doesNotContain("10.0.0.1");

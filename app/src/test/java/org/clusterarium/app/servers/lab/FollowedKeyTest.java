@@ -2,11 +2,6 @@ package org.clusterarium.app.servers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.trace.KeyTrail;
-import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.theme.Token;
-import org.clusterarium.views.scene.Switch;
-import org.clusterarium.views.timeline.Phase;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +14,8 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.KeyClient;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
@@ -32,7 +29,10 @@ import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Sprite;
+import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.timeline.Phase;
 import org.junit.jupiter.api.Test;
 
 /** The picture and the large sentence follow one key through the nodes of a simulation. The key {@code hello} belongs to A on host01. */
@@ -133,14 +133,19 @@ class FollowedKeyTest {
         List<String> said = watch(8);
 
         assertThat(said.getFirst()).isEqualTo("host01 is cut off from the other hosts.");
-        assertThat(said).anyMatch(sentence -> sentence.matches("S\\d.*")).last().asString().startsWith("Split brain");
+        assertThat(said)
+                .anyMatch(sentence -> sentence.matches("S\\d.*"))
+                .last()
+                .asString()
+                .startsWith("Split brain");
     }
 
     @Test
     void theTimelineOfAMasterThatIsShutDownIsNotHealthy() {
         play("redis-cli -h {1.ip} -p {1.port} shutdown nosave\nwait 1");
 
-        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind().colour).isEqualTo(Token.DANGER);
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind().colour)
+                .isEqualTo(Token.DANGER);
     }
 
     @Test
@@ -151,7 +156,9 @@ class FollowedKeyTest {
 
         LiveScene scene = new LiveScene(moment, Focus.NONE, new Viewport(374, 230, Locale.ENGLISH, true, false));
 
-        assertThat(scene.switches()).filteredOn(button -> button.kind() == Switch.Kind.KILL).hasSize(6);
+        assertThat(scene.switches())
+                .filteredOn(button -> button.kind() == Switch.Kind.KILL)
+                .hasSize(6);
     }
 
     @Test

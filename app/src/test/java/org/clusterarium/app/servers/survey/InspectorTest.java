@@ -147,8 +147,8 @@ class InspectorTest {
                 long refusals = ((NodeReply.Array) cluster.send(server, "ACL", "LOG"))
                         .items().stream()
                                 .map(NodeReply.Array.class::cast)
-                                .mapToLong(entry ->
-                                        ((NodeReply.Int) entry.items().get(1)).value())
+                                .mapToLong(
+                                        entry -> ((NodeReply.Int) entry.items().get(1)).value())
                                 .sum();
                 assertThat(refusals).isBetween(2L, 4L);
             }
@@ -189,10 +189,8 @@ class InspectorTest {
         assertThat(stats.bytes(7)).hasValue(900);
         assertThat(stats.traffic(7)).hasValue(15);
         assertThat(stats.keys(8)).isEmpty();
-        assertThat(SlotStats.of(new NodeReply.Error("ERR unknown subcommand")))
-                .isEmpty();
-        assertThat(SlotStats.of(new NodeReply.Array(List.of(text("nonsense")))))
-                .isEmpty();
+        assertThat(SlotStats.of(new NodeReply.Error("ERR unknown subcommand"))).isEmpty();
+        assertThat(SlotStats.of(new NodeReply.Array(List.of(text("nonsense"))))).isEmpty();
     }
 
     private static NodeReply text(String text) {

@@ -122,7 +122,8 @@ class SentinelSurveyTest {
                             .equals(NodeReply.Text.of("PONG")));
             assertThat(survey.of(List.of(address), SentinelReports.EMPTY).isEmpty())
                     .isTrue();
-            assertThat(gateway.forPolling().ask(address, NodeCommand.of("PING"))).isEqualTo(NodeReply.Text.of("PONG"));
+            assertThat(gateway.forPolling().ask(address, NodeCommand.of("PING")))
+                    .isEqualTo(NodeReply.Text.of("PONG"));
         }
     }
 }

@@ -79,8 +79,8 @@ class SlotRoundTest {
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             NodeAddress first = cluster.addresses().get(0);
-            SlotMeasurement slots =
-                    new SlotMeasurement(new NodeQueries(gateway.forPolling(), ExchangeListener.NONE), first, SlotSet.ALL);
+            SlotMeasurement slots = new SlotMeasurement(
+                    new NodeQueries(gateway.forPolling(), ExchangeListener.NONE), first, SlotSet.ALL);
             SlotSet asked = SlotSet.ofSlots(List.of(slot));
             assertThat(slots.count(asked)).hasValue(Map.of(slot, 0L));
             cluster.put(1, "{tag}second");

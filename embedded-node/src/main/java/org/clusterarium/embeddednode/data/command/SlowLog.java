@@ -51,8 +51,7 @@ public final class SlowLog {
         byte[][] kept = args;
         if (args.length > MAX_ARGUMENTS) {
             kept = Arrays.copyOf(args, MAX_ARGUMENTS);
-            kept[MAX_ARGUMENTS - 1] =
-                    Arguments.bytes("... (" + (args.length - MAX_ARGUMENTS + 1) + " more arguments)");
+            kept[MAX_ARGUMENTS - 1] = Arguments.bytes("... (" + (args.length - MAX_ARGUMENTS + 1) + " more arguments)");
         }
         for (int at = 0; at < kept.length; at++) {
             byte[] argument = kept[at];
