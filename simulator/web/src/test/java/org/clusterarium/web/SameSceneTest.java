@@ -46,11 +46,13 @@ class SameSceneTest {
               const tongue = seed %% 2 ? 'zh' : 'en';
               simulator.open(scenario);
               simulator.seek((%2$d + 1) * %3$d);
-              for (let moment = 1; moment <= %2$d; moment++) {
+              for (let moment = 1, told = 0; moment <= %2$d; moment++) {
                 simulator.seek(moment * %3$d);
                 const still = JSON.parse(simulator.still(%4$d, %5$d, tongue, true, true)).svg;
                 const {say, why, story, current} = JSON.parse(simulator.sentences(tongue, false, false));
-                lines.push([seed, moment, hash(still), hash(simulator.motion(false)), say, why, story[current]?.text].join('|'));
+                const news = story.slice(told, current + 1).map(line => line.text).join('/');
+                told = current + 1;
+                lines.push([seed, moment, hash(still), hash(simulator.motion(false)), say, why, news].join('|'));
               }
             }
             return lines.join('\\n');
@@ -127,17 +129,18 @@ class SameSceneTest {
                     String still = SceneSvg.of(picture.scene(new Viewport(WIDTH, HEIGHT, language, true, false)));
                     String motion = SceneSvg.of(picture.motion(message -> ""));
                     MomentSentence large = narrator.say(lab.timeline(), now, moment.explainedStep());
-                    String line = story.stream()
+                    String news = story.stream()
                             .filter(one -> one.timeMicros() <= now)
+                            .filter(one -> number == 1 || one.timeMicros() > now - STEP_MICROS)
                             .map(one -> one.sentence().text())
-                            .reduce("", (earlier, later) -> later);
+                            .collect(Collectors.joining("/"));
                     return String.join(
                             "|",
                             seed + "|" + number,
                             still.hashCode() + "|" + motion.hashCode(),
                             large.now(),
                             large.next(),
-                            line);
+                            news);
                 })
                 .toList();
     }
