@@ -120,7 +120,7 @@ class JoiningTest {
         assertThat(run("add-node", newcomer.hostAndPort(), seed, "--yes"))
                 .as(commands.said())
                 .isZero();
-        assertThat(send(newcomer, "FUNCTION", "LIST")).asString().isNotEqualTo("Sequence[items=[]]");
+        assertThat(send(newcomer, "FUNCTION", "LIST")).asString().isNotEqualTo("Array[items=[]]");
     }
 
     @Test

@@ -128,7 +128,7 @@ class SimulatedFaultsTest {
         ask(lab, node, "EXPIRE", key, "20");
         long start = lab.nowMicros();
         lab.inject(new Fault.WrongClock(HOST, 30 * SECOND));
-        assertThat(ask(lab, node, "GET", key)).isEqualTo("Nothing[]");
+        assertThat(ask(lab, node, "GET", key)).isEqualTo("Nil[]");
         long ahead = Long.parseLong(text(askTime(node).items().getFirst()));
         assertThat(ahead * SECOND - lab.nowMicros()).isBetween(28 * SECOND, 31 * SECOND);
         lab.runFor(10 * SECOND);
