@@ -12,8 +12,6 @@
     <!-- its tests wait for servers most of the time -->
     <test.forks>4</test.forks>
     <startCache.skip>false</startCache.skip>
-    <skipTests>false</skipTests>
-    <ownProcess.skip>${skipTests}</ownProcess.skip>
   </properties>
 
   <dependencies>
@@ -104,34 +102,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludes>
-                <exclude>**/DeadMembersTest.java</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- it needs a window, and WindowJobTest closes that of its process for good -->
-            <id>own-process</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/DeadMembersTest.java</include>
-              </includes>
-              <forkCount>1</forkCount>
-              <skipTests>${ownProcess.skip}</skipTests>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- target/dist: what clusterarium is run from; also what mvn -Prun and the installers take -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -303,18 +273,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- -Dtest= replaces the includes of both executions, so the named tests would run twice -->
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <ownProcess.skip>true</ownProcess.skip>
-      </properties>
-    </profile>
     <profile>
       <id>quick</id>
       <activation>

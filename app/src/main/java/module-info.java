@@ -49,8 +49,11 @@ module org.clusterarium.app {
             com.fasterxml.jackson.databind,
             org.clusterarium.views;
 
+    uses org.clusterarium.app.console.CommandRunner;
     uses org.clusterarium.app.console.WindowLauncher;
 
+    provides org.clusterarium.app.console.CommandRunner with
+            org.clusterarium.app.console.PicocliRunner;
     provides org.clusterarium.app.console.WindowLauncher with
             org.clusterarium.app.window.FxLauncher;
 }

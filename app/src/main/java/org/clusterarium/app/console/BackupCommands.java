@@ -19,14 +19,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that write a backup and restore it. */
-final class BackupCommands {
+public final class BackupCommands {
     private BackupCommands() {}
 
     /** {@code cluster backup}. */
     @Command(
             name = "backup",
             description = "Saves the data of every shard as an RDB file, and a description of the nodes.")
-    static final class Backup extends OperationCommand {
+    public static final class Backup extends OperationCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] FOLDER",
                 arity = "1..*",
@@ -39,24 +39,24 @@ final class BackupCommands {
         private boolean fromReplicas;
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(beforeLast(words));
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             return cluster.with(BackupPlanner.plan(cluster.picture(), fromReplicas));
         }
 
         /** A backup changes nothing. */
         @Override
-        boolean isConfirmed() {
+        protected boolean isConfirmed() {
             return true;
         }
 
         /** Makes the folder before the first step: a backup that cannot begin shall leave nothing to resume. */
         @Override
-        OperationContext prepare(Connection connection) throws IOException {
+        protected OperationContext prepare(Connection connection) throws IOException {
             Path folder = Path.of(words.getLast());
             try {
                 OwnerOnly.folder(folder);
@@ -83,7 +83,7 @@ final class BackupCommands {
                 "Restores a backup into an empty cluster of any size. It shows the plan first.",
                 "Ctrl-C stops it. 'cluster resume' then continues."
             })
-    static final class Restore extends OperationCommand {
+    public static final class Restore extends OperationCommand {
         @Parameters(
                 paramLabel = "FOLDER [HOST:PORT]",
                 arity = "1..*",
@@ -94,12 +94,12 @@ final class BackupCommands {
         private boolean skipModules;
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(words.subList(1, words.size()));
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) throws IOException {
+        protected PreviewedPlan plan(Surveyed cluster) throws IOException {
             BackupScan.Result found = BackupScan.of(Path.of(words.getFirst()));
             int databases = ImportPlanner.databases(cluster.survey().observation());
             RestorePlanner.RestoreFacts facts = NodeReaders.ask(

@@ -13,25 +13,31 @@ import picocli.CommandLine.Spec;
 
 /** Base of all commands: it gives them a console and the environment, and prints their failures. */
 @SuppressWarnings("NullAway.Init")
-abstract class BaseCommand implements Callable<Integer> {
+public abstract class BaseCommand implements Callable<Integer> {
     @Spec
-    CommandSpec spec;
+    protected CommandSpec spec;
 
     @Option(names = "--json", description = "Write the result as one JSON document.")
     private boolean json;
 
-    Console console;
-    Environment environment;
+    public Console console;
+    public Environment environment;
+
+    /** The command at the top of the command line. */
+    public interface Root {
+        /** Returns the environment that all commands of this command line use. */
+        Environment processEnvironment();
+    }
 
     /** Does the work and returns the exit code. The message of an exception is printed for the user. */
-    abstract int run() throws IOException;
+    protected abstract int run() throws IOException;
 
     @Override
     public final Integer call() {
         CommandLine line = spec.commandLine();
         PrintWriter out = !json && Terminal.showsColours() ? new Console.ColouredLines(line.getOut()) : line.getOut();
         console = new Console(out, line.getErr(), json);
-        environment = ((ClusterariumCommand) spec.root().userObject()).given;
+        environment = ((Root) spec.root().userObject()).processEnvironment();
         try {
             return run();
         } catch (ParameterException usage) {
@@ -47,20 +53,20 @@ abstract class BaseCommand implements Callable<Integer> {
     }
 
     /** Prints a failure and returns its exit code. */
-    int fail(Throwable failure) {
+    protected int fail(Throwable failure) {
         return console.failed(Console.explain(failure));
     }
 
     /** Releases what the command has opened. */
-    void close() {}
+    protected void close() {}
 
     /** Returns the error for a wrong argument, which picocli prints with the usage. */
-    final ParameterException bad(String message) {
+    protected final ParameterException bad(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
     /** @throws ParameterException if what was typed cannot be read, or is out of its range */
-    final <T> T checked(Supplier<T> typed) {
+    protected final <T> T checked(Supplier<T> typed) {
         try {
             return typed.get();
         } catch (IllegalArgumentException e) {

@@ -20,7 +20,6 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.CommandWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Invisible characters are printed as codes such as \\x1b. --json keeps them.",
             "Write options of this program before the command."
         })
-final class CallCommand extends ServerCommand {
+public final class CallCommand extends ServerCommand {
     @Parameters(
             paramLabel = "[HOST:PORT] COMMAND ARG",
             arity = "1..*",
@@ -63,7 +62,7 @@ final class CallCommand extends ServerCommand {
     private final Confirmation confirmation = new Confirmation();
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         int seeds = isNode(words.get(0)) ? 1 : 0;
         if (words.size() == seeds) {
             throw bad("Which command shall be sent? It comes last, such as: " + words.get(0) + " DBSIZE");

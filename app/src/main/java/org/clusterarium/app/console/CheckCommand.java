@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
             "Checks whether clients can read and write every key, now and after the next failure.",
             "Exit codes: 0 healthy, 1 outage, 3 a server did not answer, 4 at risk."
         })
-final class CheckCommand extends ServerCommand {
+public final class CheckCommand extends ServerCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -59,7 +59,7 @@ final class CheckCommand extends ServerCommand {
     private final HealthReport.AcceptedRisks accepted = new HealthReport.AcceptedRisks();
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
         Connection connection = connect(request, ConnectionMode.OBSERVE, "");
         List<String> missing = List.of();
@@ -74,12 +74,13 @@ final class CheckCommand extends ServerCommand {
         SettledCheck check = SettledCheck.ofServers(connection);
         HealthEvidence evidence = check.evidence()
                 .with(new StoredFacts(
-                        StoredFactsReader.openJournals(environment.journals(console), connection.topology()), missing));
+                        StoredFactsReader.openJournals(environment.journals(console::complain), connection.topology()),
+                        missing));
         return tell(check, evidence, environment.settings(request).allowance().with(accepted.kinds));
     }
 
     @Override
-    int fail(Throwable failure) {
+    protected int fail(Throwable failure) {
         super.fail(failure);
         return HealthReport.UNKNOWN;
     }
@@ -137,12 +138,12 @@ final class CheckCommand extends ServerCommand {
 
     /** {@code cluster info}. */
     @Command(name = "info", description = "Lists masters and replicas with their slots and keys.")
-    static final class Info extends ServerCommand {
+    public static final class Info extends ServerCommand {
         @Mixin
         private final Seeds seeds = new Seeds();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             NodeList nodes = new NodeList(observe(seeds.all));
             console.tell(() -> nodes.document(null), () -> nodes.print(console));
             return 0;

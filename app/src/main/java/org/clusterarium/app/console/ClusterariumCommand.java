@@ -27,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "clusterarium",
         mixinStandardHelpOptions = true,
         description = {"See, operate and break Redis® and Valkey clusters.", "Without a command, it opens the window."})
-public final class ClusterariumCommand extends BaseCommand {
+public final class ClusterariumCommand extends BaseCommand implements BaseCommand.Root {
     /** What a command line begins with, unless it opens the window. */
     private static final List<String> GROUPS =
             List.of("cluster", "sentinel", "keys", "migrate", "watch", "incident", "lab", "sim");
@@ -35,7 +35,7 @@ public final class ClusterariumCommand extends BaseCommand {
     /** Commands that describe all others. */
     private static final Set<String> NEED_ALL = Set.of("help", "completion", "shell-files");
 
-    final Environment given;
+    private final Environment given;
 
     @Parameters(
             arity = "0..1",
@@ -48,6 +48,11 @@ public final class ClusterariumCommand extends BaseCommand {
 
     private ClusterariumCommand(Environment given) {
         this.given = given;
+    }
+
+    @Override
+    public Environment processEnvironment() {
+        return given;
     }
 
     /**
@@ -181,7 +186,7 @@ public final class ClusterariumCommand extends BaseCommand {
     }
 
     @Override
-    int run() {
+    protected int run() {
         // Path.of refuses HOST:PORT on Windows
         Optional<Path> file =
                 Optional.ofNullable(shown).map(File::new).filter(File::canRead).map(File::toPath);

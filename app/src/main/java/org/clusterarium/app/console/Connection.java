@@ -66,23 +66,23 @@ public record Connection(
         Supplier<List<Trouble>> troublesNow,
         SentinelLookup watching) {
     /** Nodes need a moment to learn of a change. Only a problem that lasts longer counts. */
-    static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
+    public static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** Between two surveys that wait for this. */
-    static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    public static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     /** What each node says of its deployment, that of the most knowledgeable one first; if none answers, what Sentinels say. */
-    List<NodeView> views() {
+    public List<NodeView> views() {
         return answers.isEmpty() ? SentinelViews.of(watching.known()) : MemberViews.of(answers);
     }
 
     /** What the Sentinels say that watch the masters. */
-    SentinelReports sentinels() {
+    public SentinelReports sentinels() {
         return watching.watching(answers);
     }
 
     /** Asks the same nodes and Sentinels once more. */
-    Connection again() {
+    public Connection again() {
         if (!watching.known().isEmpty()) {
             watching.again();
         }
@@ -90,7 +90,7 @@ public record Connection(
     }
 
     /** Asks the known nodes again, and also these further nodes. */
-    Connection with(List<NodeAddress> more) {
+    public Connection with(List<NodeAddress> more) {
         return of(Stream.of(
                         answers.stream().map(NodeObservation::address),
                         more.stream(),
@@ -102,7 +102,7 @@ public record Connection(
     }
 
     /** Asks another server, and those that it knows. */
-    Connection at(NodeAddress server) {
+    public Connection at(NodeAddress server) {
         return of(List.of(server));
     }
 
@@ -120,12 +120,12 @@ public record Connection(
     }
 
     /** Nodes that answered, but belong to another cluster, or to none. */
-    List<NodeObservation> strangers() {
+    public List<NodeObservation> strangers() {
         return MemberViews.ofOthers(answers);
     }
 
     /** @throws RefusedException naming a node of each if the seeds lead to several clusters: one of them would be left out without a word */
-    void requireOneCluster() {
+    public void requireOneCluster() {
         List<NodeObservation> others = strangers();
         if (!others.isEmpty()) {
             String ours = answers.stream()
@@ -140,7 +140,7 @@ public record Connection(
     }
 
     /** Asks the same nodes for their configuration, and for what their slots hold. */
-    ClusterSurvey survey(Set<Measure> measures) {
+    public ClusterSurvey survey(Set<Measure> measures) {
         LongSupplier now = WallClock::micros;
         if (answers.isEmpty() && !views().isEmpty()) {
             return new ClusterSurvey(
@@ -157,37 +157,37 @@ public record Connection(
     }
 
     /** The views of all nodes, merged. */
-    ClusterTopology topology() {
+    public ClusterTopology topology() {
         return MergedView.of(views());
     }
 
     /** The addresses of the nodes that answered. */
-    List<NodeAddress> addresses() {
+    public List<NodeAddress> addresses() {
         return answers.stream().map(NodeObservation::address).toList();
     }
 
-    NodeReply ask(NodeAddress node, String name, String... arguments) {
+    public NodeReply ask(NodeAddress node, String name, String... arguments) {
         return gateway.forPolling().ask(node, NodeCommand.of(name, arguments));
     }
 
-    StoredFactsReader storedFacts(KnownServers known) {
+    public StoredFactsReader storedFacts(KnownServers known) {
         return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known);
     }
 
     /** @param folder for copies of data */
-    OperationContext context(Path folder) {
+    public OperationContext context(Path folder) {
         return new OperationContext(gateway.forSteps(), secrets, gateway, folder);
     }
 
     /** Why nodes do not answer, and what to do, in sentences. */
-    List<String> troubleTexts() {
+    public List<String> troubleTexts() {
         return troubles.stream()
                 .map(trouble -> new TroubleWords(Locale.ENGLISH).whole(trouble))
                 .toList();
     }
 
     /** The text with addresses in the place of node ids. */
-    String withAddresses(String text) {
+    public String withAddresses(String text) {
         return answers.isEmpty() ? text : new PlainNames(topology(), List.of()).in(text);
     }
 
@@ -196,7 +196,7 @@ public record Connection(
      *
      * @throws RefusedException unless exactly one node is meant
      */
-    NodeId node(String text, ClusterTopology now) {
+    public NodeId node(String text, ClusterTopology now) {
         AddressMap routes = gateway.routes();
         String place = address(text).map(NodeAddress::hostAndPort).orElse("");
         List<NodeId> found = now.nodes().stream()
@@ -280,7 +280,7 @@ public record Connection(
         }
 
         /** Takes the seeds for Sentinels; nothing if none of them is one. */
-        SentinelReports ofSeeds() {
+        public SentinelReports ofSeeds() {
             reports = survey().of(seeds, reports);
             return reports;
         }

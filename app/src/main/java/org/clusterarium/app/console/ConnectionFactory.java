@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.app.servers.AuditLog;
@@ -32,14 +33,14 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.words.TroubleWords;
 
 /** Opens the connection of a command: it checks the label PROD, logs in, finds all servers, and explains why none answers. */
-record ConnectionFactory(Environment environment, Console console, ConnectionRequest request) {
+public record ConnectionFactory(Environment environment, Consumer<String> warnings, ConnectionRequest request) {
     /**
      * How to connect.
      *
      * @param confirmation typed name of the connection, empty for none
      * @param needsServers false if it is enough that Sentinels answer
      */
-    record Options(ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {}
+    public record Options(ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {}
 
     /**
      * The caller closes the gateway of the connection.
@@ -47,7 +48,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
      * @throws IOException with the reason and the way out if no server answers
      * @throws IllegalStateException if the servers are labelled PROD and their name was not typed
      */
-    Connection open(Options options) throws IOException {
+    public Connection open(Options options) throws IOException {
         ConnectionSettings settings = environment.settings(request);
         ProductionGuard guard = options.mode() == ConnectionMode.OPERATE
                 ? environment.guard(request, settings, options.confirmation())
@@ -134,7 +135,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
         OpenPassword.elsewhere(settings.known(), reached)
                 .filter(hasPassword)
                 .ifPresent(
-                        node -> console.complain(
+                        node -> warnings.accept(
                                 "the password went to " + node.hostAndPort()
                                         + " without encryption, and this is another network than that of the named nodes; --tls or --ssh encrypts it"));
     }
@@ -144,7 +145,7 @@ record ConnectionFactory(Environment environment, Console console, ConnectionReq
             StringBuilder options = new StringBuilder();
             guessed.asText()
                     .forEach((announced, reachable) -> options.append(" --address-map " + announced + "=" + reachable));
-            console.complain("the nodes announce addresses of another network; found by their ids:" + options);
+            warnings.accept("the nodes announce addresses of another network; found by their ids:" + options);
         }
     }
 

@@ -29,7 +29,7 @@ public record ConnectionRequest(
     public record SentinelLogin(String user, Optional<Path> passwordFile) {}
 
     /** A saved connection as it is. */
-    static ConnectionRequest of(ConnectionSettings saved) {
+    public static ConnectionRequest of(ConnectionSettings saved) {
         return new ConnectionRequest(
                 Optional.of(saved.name()),
                 ConnectionSettings.to(saved.name(), List.of()),
@@ -52,12 +52,12 @@ public record ConnectionRequest(
                 new SentinelLogin("", Optional.empty()));
     }
 
-    ConnectionRequest named(String name) {
+    public ConnectionRequest named(String name) {
         return new ConnectionRequest(saved, settings.withName(name), seeds, passwordFile, ask, other, sentinels);
     }
 
     /** Returns a copy with another login. */
-    ConnectionRequest as(String user, Optional<Path> file, boolean asks) {
+    public ConnectionRequest as(String user, Optional<Path> file, boolean asks) {
         ConnectionSettings changed = new ConnectionSettings(
                 settings.name(),
                 settings.label(),
@@ -70,7 +70,7 @@ public record ConnectionRequest(
         return new ConnectionRequest(saved, changed, seeds, file, asks, other, sentinels);
     }
 
-    ConnectionRequest with(OtherServer server) {
+    public ConnectionRequest with(OtherServer server) {
         return new ConnectionRequest(saved, settings, seeds, passwordFile, ask, Optional.of(server), sentinels);
     }
 

@@ -44,12 +44,12 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Prints a part of the result, with numbers in the same form in every language. */
-    void printf(String format, Object... arguments) {
+    public void printf(String format, Object... arguments) {
         out.printf(Locale.ROOT, format, arguments);
     }
 
     /** Prints a line about the progress. With JSON it goes to the error stream, because the output is only for documents. */
-    void progress(String line) {
+    public void progress(String line) {
         (json ? err : out).println(line);
     }
 
@@ -71,14 +71,14 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Scripts that ask for JSON get a document in every case. */
-    void writeFailure(String why) {
+    public void writeFailure(String why) {
         tell(() -> new Document(false, why), () -> {});
     }
 
     record Document(boolean ok, String error) {}
 
     /** A failure in words. For a file, Java often gives only the name. */
-    static String explain(Throwable failure) {
+    public static String explain(Throwable failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "There is no file or folder " + missing.getMessage() + ".";
             case AccessDeniedException denied -> denied.getMessage() + " may not be read or written by this user.";
@@ -97,7 +97,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Replaces characters that must not or cannot be shown. */
-    static final class ReplacingWriter extends Writer {
+    public static final class ReplacingWriter extends Writer {
         private final PrintWriter out;
         private final UnaryOperator<String> shown;
 
@@ -106,7 +106,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
             this.shown = shown;
         }
 
-        static PrintWriter before(PrintWriter out, UnaryOperator<String> shown) {
+        public static PrintWriter before(PrintWriter out, UnaryOperator<String> shown) {
             return new PrintWriter(new ReplacingWriter(out, shown), true);
         }
 
@@ -132,13 +132,13 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Colours the word in brackets with which a line begins, such as {@code [OK]}. */
-    static final class ColouredLines extends PrintWriter {
+    public static final class ColouredLines extends PrintWriter {
         private static final Pattern MARK = Pattern.compile("(?m)^\\[(OK|ERR|WARNING|NOTE)]");
         private static final Map<String, Integer> COLOURS = Map.of("OK", 32, "ERR", 31, "WARNING", 33, "NOTE", 36);
 
         private boolean isLineStart = true;
 
-        ColouredLines(PrintWriter out) {
+        public ColouredLines(PrintWriter out) {
             super(out, true);
         }
 

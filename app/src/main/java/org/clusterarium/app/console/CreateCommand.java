@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = "Creates a cluster of empty servers. Replicas are placed on other hosts than their masters.")
-final class CreateCommand extends OperationCommand {
+public final class CreateCommand extends OperationCommand {
     @Parameters(paramLabel = "HOST:PORT", arity = "1..*", description = "The empty servers.")
     private List<String> nodes = List.of();
 
@@ -40,7 +40,7 @@ final class CreateCommand extends OperationCommand {
     private long seed;
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         if (Set.copyOf(nodes).size() < nodes.size()) {
             throw bad("A node is named twice.");
         }
@@ -48,7 +48,7 @@ final class CreateCommand extends OperationCommand {
     }
 
     @Override
-    Connection open(ConnectionRequest request) throws IOException {
+    protected Connection open(ConnectionRequest request) throws IOException {
         if (!dryRun) {
             clearFailedCreate(connect(request, options(true)));
             close();
@@ -58,7 +58,7 @@ final class CreateCommand extends OperationCommand {
 
     /** A cluster that was begun and not made must not be in the way of the next try. */
     private void clearFailedCreate(Connection connection) throws IOException {
-        for (Path path : environment.journals(console).unfinished(connection.topology())) {
+        for (Path path : environment.journals(console::complain).unfinished(connection.topology())) {
             if (!JournalFile.isInUse(path)
                     && OperationRun.left(path).operation().plan().kind() == PlanKind.CREATE) {
                 try (OperationRun left = OperationRun.reopen(
@@ -70,7 +70,7 @@ final class CreateCommand extends OperationCommand {
     }
 
     @Override
-    PreviewedPlan plan(Surveyed cluster) {
+    protected PreviewedPlan plan(Surveyed cluster) {
         JoinCandidates candidates = cluster.candidates();
         List<EmptyNode> empty = request(nodes).seeds().stream()
                 .map(node -> candidates.ask(node, environment::hostOf))

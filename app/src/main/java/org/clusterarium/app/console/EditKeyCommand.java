@@ -19,7 +19,6 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.ShellText;
-import org.clusterarium.views.operation.Confirmation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -33,7 +32,7 @@ import picocli.CommandLine.Option;
             "Changes, renames or deletes a key. It asks first, and then prints how to undo it.",
             "To undo --delete and --set, you need --copy."
         })
-final class EditKeyCommand extends KeyCommand {
+public final class EditKeyCommand extends KeyCommand {
     @Mixin
     private final KeyArguments key = new KeyArguments();
 
@@ -79,7 +78,7 @@ final class EditKeyCommand extends KeyCommand {
     }
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         if (changes.expire != null && changes.expire < 1) {
             throw bad("--expire needs at least 1 second. --persist lets a key never expire.");
         }

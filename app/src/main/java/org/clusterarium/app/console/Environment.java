@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import org.clusterarium.app.operation.run.OperationJournals;
 import org.clusterarium.app.servers.AuditLog;
 import org.clusterarium.app.servers.GatewayOptions.Tunnel;
@@ -89,12 +90,12 @@ public record Environment(
     }
 
     /** What dies together with the server at this address. The hosts of a lab may share an IP address. */
-    String hostOf(NodeAddress server) {
+    public String hostOf(NodeAddress server) {
         return border.map(lab -> lab.hostOf(server)).orElse(server.host());
     }
 
     /** The connections that the window has saved. */
-    List<ConnectionSettings> saved() {
+    public List<ConnectionSettings> saved() {
         return new SettingsFile(settingsFile())
                 .connections(
                         problem -> LoggerFactory.getLogger(Environment.class).warn("{}", problem));
@@ -127,7 +128,7 @@ public record Environment(
     }
 
     /** Logs in at the server from which a plan imports keys, if the user gave a login for it. */
-    void logInAtSource(Connection connection, ConnectionRequest request, Plan plan) throws IOException {
+    public void logInAtSource(Connection connection, ConnectionRequest request, Plan plan) throws IOException {
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.ImportKeys keys) {
                 otherSecret(request)
@@ -188,7 +189,7 @@ public record Environment(
     }
 
     /** @param name of the connection whose password may be in the keychain */
-    SshTunnel ssh(SshSettings server, String name) {
+    public SshTunnel ssh(SshSettings server, String name) {
         return new SshTunnel(
                 server,
                 () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Keychain.Purpose.SSH)));
@@ -201,12 +202,12 @@ public record Environment(
                 .resolve("settings.json");
     }
 
-    Path stateFolder() {
+    public Path stateFolder() {
         String folder = properties.getProperty("clusterarium.state.dir", variables.getOrDefault(STATE_VARIABLE, ""));
         return folder.isBlank() ? UserFolders.of(properties, variables).state() : Path.of(folder);
     }
 
-    OperatingSystem system() {
+    public OperatingSystem system() {
         return OperatingSystem.of(properties);
     }
 
@@ -221,13 +222,13 @@ public record Environment(
         return ownFolder("operations");
     }
 
-    /** @param console gets a line for each journal that cannot be read */
-    OperationJournals journals(Console console) {
-        return new OperationJournals(journals(), console::complain);
+    /** @param warnings gets a line for each journal that cannot be read */
+    public OperationJournals journals(Consumer<String> warnings) {
+        return new OperationJournals(journals(), warnings);
     }
 
     /** Where operations save copies of data; it need not exist. */
-    Path backups() {
+    public Path backups() {
         return ownFolder("backups");
     }
 
@@ -237,12 +238,12 @@ public record Environment(
     }
 
     /** Whether the environment has a password for a server outside the deployment. */
-    boolean hasOtherPassword() {
+    public boolean hasOtherPassword() {
         return variable(OTHER_PASSWORD_VARIABLE).isPresent();
     }
 
     /** Returns a copy for the source of a migration, whose password is in {@link #OTHER_PASSWORD_VARIABLE}. */
-    Environment forSource() {
+    public Environment forSource() {
         Map<String, String> changed = new HashMap<>(variables);
         changed.put(PASSWORD_VARIABLE, variables.getOrDefault(OTHER_PASSWORD_VARIABLE, ""));
         return new Environment(properties, changed, in, border);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 
 /** {@code cluster fix}. */
 @Command(name = "fix", description = "Repairs what 'cluster check' finds. It shows the plan first.")
-final class FixCommand extends OperationCommand.Throttled {
+public final class FixCommand extends OperationCommand.Throttled {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -63,18 +63,18 @@ final class FixCommand extends OperationCommand.Throttled {
     private boolean searchMultipleOwners;
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         return request(seeds.all);
     }
 
     /** Keys on wrong nodes are found by counting. */
     @Override
-    Set<Measure> measures() {
+    protected Set<Measure> measures() {
         return Set.of(Measure.KEYS);
     }
 
     @Override
-    Connection open(ConnectionRequest request) throws IOException {
+    protected Connection open(ConnectionRequest request) throws IOException {
         Connection connection = connect(request, true);
         // a repair takes single nodes back that lost their nodes.conf
         if (!connection.strangers().stream()
@@ -98,7 +98,7 @@ final class FixCommand extends OperationCommand.Throttled {
     }
 
     @Override
-    PreviewedPlan plan(Surveyed cluster) {
+    protected PreviewedPlan plan(Surveyed cluster) {
         FixPlan plan = FixPlanner.plan(
                 new FixRequest(cluster.survey().observation(), cluster.survey().holdings(), chosen()));
         PlanWords words = PlanWords.ofAddresses(cluster.topology(), Locale.ENGLISH);
@@ -124,7 +124,7 @@ final class FixCommand extends OperationCommand.Throttled {
 
     /** Returns 1 if damage remains. */
     @Override
-    int perform(Connection connection, PreviewedPlan planned) throws IOException {
+    protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
         int exit = super.perform(connection, planned);
         if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));

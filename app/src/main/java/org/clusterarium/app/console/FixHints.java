@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.NodeId;
 
 /** Names the option of {@code cluster fix} that lets a repair give something up. */
-final class FixHints {
+public final class FixHints {
     /** Comes first: nothing is lost by it. */
     private static final String ELSEWHERE =
             "If it runs at another address now, name that address too: cluster fix HOST:PORT OTHER-HOST:PORT. ";
@@ -30,11 +31,10 @@ final class FixHints {
     private FixHints() {}
 
     /** @param all what was found besides */
-    static Optional<String> of(Finding finding, List<Finding> all) {
+    public static Optional<String> of(Finding finding, List<Finding> all) {
         return switch (finding) {
             case Finding.NoMajority f -> Optional.of(TAKE_OVER);
-            case Finding.SlotsOfFailedOwner f ->
-                Optional.of(all.contains(new Finding.MasterWithoutReplica(f.owner())) ? GIVE_UP : TAKE_OVER);
+            case Finding.SlotsOfFailedOwner f -> Optional.of(hasNoReplica(f.owner(), all) ? GIVE_UP : TAKE_OVER);
             case Finding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
             case Finding.NodeFailed f -> Optional.of(FORGET);
             case Finding.StrayKeys f -> Optional.of(KEYS);
@@ -43,7 +43,13 @@ final class FixHints {
         };
     }
 
-    static Optional<String> of(PlanObstacle left) {
+    private static boolean hasNoReplica(NodeId master, List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(finding -> finding instanceof Finding.MasterWithoutReplica alone
+                        && alone.master().equals(master));
+    }
+
+    public static Optional<String> of(PlanObstacle left) {
         return switch (left) {
             case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
             case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);

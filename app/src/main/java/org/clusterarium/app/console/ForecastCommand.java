@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "forecast",
         description =
                 "Predicts how long writes would stop if hosts died. It simulates a copy and does not change your servers.")
-final class ForecastCommand extends SimulationCommand {
+public final class ForecastCommand extends SimulationCommand {
     private static final int MAX_RUNS = 100_000;
 
     private static final int MAX_BARS = 20;
@@ -76,7 +76,7 @@ final class ForecastCommand extends SimulationCommand {
     private boolean spread;
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         boolean isLoss = !killed.isEmpty() || !cutOff.isEmpty();
         if (isLoss == restart) {
             throw bad(

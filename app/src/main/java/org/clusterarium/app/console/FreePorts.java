@@ -13,7 +13,7 @@ public final class FreePorts {
 
     /** Starts a lab of any kind. */
     @FunctionalInterface
-    interface Starter<L> {
+    public interface Starter<L> {
         L start(LabOptions options) throws LabStartException;
     }
 
@@ -35,7 +35,7 @@ public final class FreePorts {
     }
 
     /** @throws LabStartException if it starts nowhere; the reason is that of the ports asked for */
-    static <L> L start(LabOptions wanted, Starter<L> starter) throws LabStartException {
+    public static <L> L start(LabOptions wanted, Starter<L> starter) throws LabStartException {
         try {
             return starter.start(wanted);
         } catch (LabStartException refused) {
@@ -52,7 +52,7 @@ public final class FreePorts {
     }
 
     /** Whether a lab whose first node has this port got other ports than it asked for. */
-    static boolean isElsewhere(LabOptions wanted, int firstPort) {
+    public static boolean isElsewhere(LabOptions wanted, int firstPort) {
         return wanted.basePort() != 0 && wanted.basePort() != firstPort;
     }
 

@@ -33,9 +33,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The answer of {@code cluster check} and {@code sentinel check}: findings, the worst first, with what helps, then the state. */
-final class HealthReport {
+public final class HealthReport {
     /** Exit code of a check that failed itself: the state is unknown. */
-    static final int UNKNOWN = 3;
+    public static final int UNKNOWN = 3;
 
     private static final Map<HealthState, Integer> EXIT_CODES = Map.of(
             HealthState.HEALTHY, 0,
@@ -61,7 +61,7 @@ final class HealthReport {
      * @param routes where they are reached, as the troubles name them
      * @param allowance what the user has accepted
      */
-    static HealthReport of(
+    public static HealthReport of(
             List<Finding> findings,
             List<Trouble> troubles,
             ClusterTopology servers,
@@ -83,12 +83,12 @@ final class HealthReport {
     }
 
     /** Adds the findings of an earlier survey: only what has got better since may be left to itself. */
-    HealthReport after(List<Finding> found) {
+    public HealthReport after(List<Finding> found) {
         earlier = List.copyOf(found);
         return this;
     }
 
-    int exitCode() {
+    public int exitCode() {
         return EXIT_CODES.getOrDefault(health.state(), 1);
     }
 
@@ -98,7 +98,7 @@ final class HealthReport {
      * @param details prints what the deployment is like
      * @param healthy what to print for a deployment in which all is well
      */
-    void print(Console console, Runnable details, String healthy) {
+    public void print(Console console, Runnable details, String healthy) {
         Map<Boolean, List<Finding>> byOutage = health.findings().stream()
                 .collect(Collectors.partitioningBy(finding -> finding.state() == HealthState.OUTAGE));
         Set<String> told = new HashSet<>();
@@ -147,7 +147,7 @@ final class HealthReport {
     }
 
     /** @param slots what a finding says about slots */
-    Document document(Function<Finding, SlotDetails> slots) {
+    public Document document(Function<Finding, SlotDetails> slots) {
         return new Document(
                 exitCode() == 0,
                 health.state(),
@@ -165,7 +165,7 @@ final class HealthReport {
                         .toList());
     }
 
-    record Document(boolean ok, HealthState state, List<FindingEntry> findings, List<Unreached> troubles) {}
+    public record Document(boolean ok, HealthState state, List<FindingEntry> findings, List<Unreached> troubles) {}
 
     record FindingEntry(
             Finding.Severity severity,
@@ -178,14 +178,14 @@ final class HealthReport {
     record Unreached(NodeAddress node, TroubleKind kind, String detail) {}
 
     /** The slots that a finding is about. */
-    sealed interface SlotDetails {}
+    public sealed interface SlotDetails {}
 
-    record OpenSlotDetails(String node, int slot, String direction, NodeId peer) implements SlotDetails {}
+    public record OpenSlotDetails(String node, int slot, String direction, NodeId peer) implements SlotDetails {}
 
-    record SlotSetDetails(Optional<SlotSet> slots) implements SlotDetails {}
+    public record SlotSetDetails(Optional<SlotSet> slots) implements SlotDetails {}
 
     /** Risks that a check shall not count. */
-    static final class AcceptedRisks {
+    public static final class AcceptedRisks {
         @Option(
                 names = "--accept",
                 paramLabel = "KIND",
@@ -194,7 +194,7 @@ final class HealthReport {
                     "Ignore this risk, such as MasterWithoutReplica. Can be repeated.",
                     "--json shows the kind of each finding. You cannot ignore an outage."
                 })
-        Set<String> kinds = new LinkedHashSet<>();
+        public Set<String> kinds = new LinkedHashSet<>();
 
         static final class KindOfFinding implements ITypeConverter<String> {
             @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** {@code cluster import}. */
 @Command(name = "import", description = "Copies or moves all keys of another server into the cluster.")
-final class ImportCommand extends OperationCommand.Throttled {
+public final class ImportCommand extends OperationCommand.Throttled {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -51,7 +51,7 @@ final class ImportCommand extends OperationCommand.Throttled {
     private final SourceLogin login = new SourceLogin();
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         NodeAddress source = address(from);
         if (database != null && database < 0) {
             throw bad("--from-db needs a number from 0.");
@@ -60,7 +60,7 @@ final class ImportCommand extends OperationCommand.Throttled {
     }
 
     @Override
-    PreviewedPlan plan(Surveyed cluster) {
+    protected PreviewedPlan plan(Surveyed cluster) {
         NodeAddress source = address(from);
         OptionalInt chosen = database == null ? OptionalInt.empty() : OptionalInt.of(database);
         SortedMap<Integer, Long> filled;

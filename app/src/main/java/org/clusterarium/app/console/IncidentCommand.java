@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base of the commands that print the incidents which the window or the collector has recorded. */
-abstract class IncidentCommand extends BaseCommand {
+public abstract class IncidentCommand extends BaseCommand {
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only the incidents of this deployment.")
     private Optional<String> deployment = Optional.empty();
 
@@ -104,7 +104,7 @@ abstract class IncidentCommand extends BaseCommand {
 
     /** {@code incident list}. */
     @Command(name = "list", description = "Lists the incidents that the window or clusterarium watch has recorded.")
-    static final class ListAll extends IncidentCommand {
+    public static final class ListAll extends IncidentCommand {
         @Option(
                 names = "--days",
                 paramLabel = "N",
@@ -113,7 +113,7 @@ abstract class IncidentCommand extends BaseCommand {
         private int days;
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (days < 1) {
                 throw bad("--days needs at least 1.");
             }
@@ -141,7 +141,7 @@ abstract class IncidentCommand extends BaseCommand {
 
     /** {@code incident show}. */
     @Command(name = "show", description = "Tells a recorded incident from its beginning to its end.")
-    static final class Show extends IncidentCommand {
+    public static final class Show extends IncidentCommand {
         private static final String LAST = "last";
         private static final int DAYS_KEPT = 366;
 
@@ -164,7 +164,7 @@ abstract class IncidentCommand extends BaseCommand {
         private final NameChoice names = new NameChoice();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             return read(DAYS_KEPT);
         }
 

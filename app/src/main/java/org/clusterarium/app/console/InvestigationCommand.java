@@ -22,7 +22,6 @@ import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.investigate.Report;
 import org.clusterarium.views.investigate.Reporter;
-import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.HotKeyWords;
 import org.clusterarium.views.words.InvestigationWords;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Base of the commands that ask all nodes the same question and show one table. They return 1 if a node did not answer. */
-abstract class InvestigationCommand extends ServerCommand {
+public abstract class InvestigationCommand extends ServerCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -89,7 +88,7 @@ abstract class InvestigationCommand extends ServerCommand {
                 "Shows the slow commands of all nodes, the newest first.",
                 "Arguments are hidden, because they can be personal data."
             })
-    static final class Slowlog extends InvestigationCommand {
+    public static final class Slowlog extends InvestigationCommand {
         @Option(names = "--by-command", description = "Add up the time of each command.")
         private boolean byCommand;
 
@@ -109,7 +108,7 @@ abstract class InvestigationCommand extends ServerCommand {
         }
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (byCommand && byKey) {
                 throw bad("Choose --by-command or --by-key.");
             }
@@ -133,7 +132,7 @@ abstract class InvestigationCommand extends ServerCommand {
                 "Shows the clients of all nodes, the busiest first. It watches them for a second.",
                 "--kill closes connections. The clients can connect again."
             })
-    static final class Clients extends InvestigationCommand {
+    public static final class Clients extends InvestigationCommand {
         private static final int MAX_SHOWN = 10;
 
         @Option(names = "--by-address", description = "One row for each address.")
@@ -155,7 +154,7 @@ abstract class InvestigationCommand extends ServerCommand {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (who == null) {
                 return ask(
                         byAddress ? Report.Arrangement.BY_ADDRESS : Report.Arrangement.BY_CLIENT,
@@ -201,10 +200,10 @@ abstract class InvestigationCommand extends ServerCommand {
                 "Compares the configuration of all nodes. Differences come first.",
                 "Passwords are hidden. 'cluster set-config' changes options."
             })
-    static final class Config extends InvestigationCommand {
+    public static final class Config extends InvestigationCommand {
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             return ask(Report.Arrangement.BY_OPTION, Reporter::configuration);
         }
     }
@@ -216,10 +215,10 @@ abstract class InvestigationCommand extends ServerCommand {
                 "Shows how long each command takes on each node, the slowest first.",
                 "Servers measure this since they started."
             })
-    static final class Latency extends InvestigationCommand {
+    public static final class Latency extends InvestigationCommand {
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             return ask(Report.Arrangement.BY_COMMAND, Reporter::latency);
         }
     }
@@ -232,7 +231,7 @@ abstract class InvestigationCommand extends ServerCommand {
                 "Redis 8.6 measures it with HOTKEYS. Servers with an LFU policy know how often each key is used.",
                 "All others show a sample of their commands with MONITOR."
             })
-    static final class Hotkeys extends InvestigationCommand {
+    public static final class Hotkeys extends InvestigationCommand {
         private static final int MAX_SECONDS = 300;
 
         @Option(names = "--clients", description = "Also say which clients use the keys. This needs MONITOR.")
@@ -252,7 +251,7 @@ abstract class InvestigationCommand extends ServerCommand {
         private final Confirmation confirmation = new Confirmation();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (seconds < 1 || seconds > MAX_SECONDS) {
                 throw bad("--seconds can be 1 to " + MAX_SECONDS + ".");
             }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base of the commands for single keys. */
-abstract class KeyCommand extends ServerCommand {
+public abstract class KeyCommand extends ServerCommand {
     final KeyWords words = new KeyWords(Locale.ENGLISH);
 
     final KeyService service(ConnectionRequest request, ConnectionMode mode, String confirmation) throws IOException {
@@ -43,7 +43,7 @@ abstract class KeyCommand extends ServerCommand {
     }
 
     @Override
-    final int fail(Throwable failure) {
+    protected final int fail(Throwable failure) {
         return failure instanceof KeyRefusedException refused
                 ? console.failed(words.problem(refused))
                 : super.fail(failure);
@@ -95,7 +95,7 @@ abstract class KeyCommand extends ServerCommand {
                 "Shows where a key is, its type, size, expiry and encoding.",
                 "Values are not read unless you ask for them, because they can be personal data."
             })
-    static final class Show extends KeyCommand {
+    public static final class Show extends KeyCommand {
         /** A longer value would fill the terminal. */
         private static final int LONGEST = 2_000;
 
@@ -106,7 +106,7 @@ abstract class KeyCommand extends ServerCommand {
         private boolean isShown;
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             KeyService service = service(request(key.seeds()), ConnectionMode.OBSERVE, "");
             KeyDetails details = await(service.describe(key.id()));
             if (details.facts().isEmpty()) {
@@ -200,7 +200,7 @@ abstract class KeyCommand extends ServerCommand {
                 "Finds keys by name on all masters.",
                 "It is slow on purpose, so that clients do not notice it. Ctrl-C ends it and shows what was found."
             })
-    static final class Find extends KeyCommand implements KeySearch.Listener {
+    public static final class Find extends KeyCommand implements KeySearch.Listener {
         private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
         @Mixin
@@ -257,7 +257,7 @@ abstract class KeyCommand extends ServerCommand {
 
         /** Returns 1 if nothing was found, or the search did not reach its end. */
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (most < 1 || rate < 1) {
                 throw bad("--limit and --rate must be at least 1.");
             }

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "Name a file for each shard, or the folder of a backup. --from reads from servers instead.",
             "All sums are exact. Sizes are estimates of what MEMORY USAGE tells."
         })
-final class KeysReportCommand extends ServerCommand {
+public final class KeysReportCommand extends ServerCommand {
     private static final Pattern ON_SERVER = Pattern.compile("ssh://([^/]+)(/.+)");
 
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -91,7 +91,7 @@ final class KeysReportCommand extends ServerCommand {
     private record File(String name, Optional<SshSettings> host, String path) {}
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         Optional<ConnectionRequest> from = requestIfNamed(servers);
         if (files.isEmpty() && from.isEmpty()) {
             throw bad("Name an RDB file, or a server with --from.");

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The shape of a lab as options. */
-final class LabArguments {
+public final class LabArguments {
     @Option(
             names = "--hosts",
             paramLabel = "N",
@@ -59,7 +59,7 @@ final class LabArguments {
     }
 
     /** @throws IllegalArgumentException if a value is out of its range */
-    LabOptions options() {
+    public LabOptions options() {
         boolean hasSentinels = isWatched || sentinels != null;
         LabOptions usual = hasSentinels ? LabOptions.SENTINELS : LabOptions.DEFAULT;
         return new LabOptions(

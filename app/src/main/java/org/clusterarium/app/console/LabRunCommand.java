@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "run",
         mixinStandardHelpOptions = true,
         description = "Starts a test cluster, prints its addresses, and stops it at Ctrl-C.")
-final class LabRunCommand extends BaseCommand {
+public final class LabRunCommand extends BaseCommand {
     private static final String DEFAULT_FOLDER = "clusterarium-tls";
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -50,7 +50,7 @@ final class LabRunCommand extends BaseCommand {
 
     /** Returns only when its thread is interrupted, or after a rehearsal. When the process ends, the lab cleans up in its shutdown hook. */
     @Override
-    int run() {
+    protected int run() {
         LabOptions options = checked(shape::options);
         LabTransport transport = transport();
         long start = System.nanoTime();
@@ -165,7 +165,7 @@ final class LabRunCommand extends BaseCommand {
             name = "demo",
             mixinStandardHelpOptions = true,
             description = "Kills a host of a test cluster without a window. Prints what happens and saves pictures.")
-    static final class Demo extends BaseCommand {
+    public static final class Demo extends BaseCommand {
         @Mixin
         private final LabArguments lab = new LabArguments();
 
@@ -176,7 +176,7 @@ final class LabRunCommand extends BaseCommand {
         private Optional<Path> folder = Optional.empty();
 
         @Override
-        int run() {
+        protected int run() {
             return WindowLauncher.load().runDemo(environment, console, checked(lab::options), folder);
         }
     }

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  clusterarium lab test -- java -jar shop.jar",
             "  clusterarium lab test -- redis-cli -c -u {url} -r -1 -i 0.05 incr visits"
         })
-final class LabTestCommand extends BaseCommand {
+public final class LabTestCommand extends BaseCommand {
     private static final String PAGE = "report.html";
     private static final String JSON = "report.json";
     private static final String XML = "junit.xml";
@@ -146,7 +146,7 @@ final class LabTestCommand extends BaseCommand {
 
     /** Returns 0 if the application passed all faults, 1 otherwise. */
     @Override
-    int run() {
+    protected int run() {
         LabTestOptions options = checked(this::options);
         checked(this::limits);
         Optional<Path> taken = variablesFile.filter(Files::exists);

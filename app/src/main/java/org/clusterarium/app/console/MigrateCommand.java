@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
             "  clusterarium migrate new:7000 old:6379 --resume --switch --redirect ./use-old.sh",
             "  clusterarium migrate old:6379 new:7000 --finish"
         })
-@SuppressWarnings("UnusedVariable") // the options for risks are looked up by name
+@SuppressWarnings("UnusedVariable")
+public // the options for risks are looked up by name
 final class MigrateCommand extends ServerCommand {
     /** The option that accepts each risk. */
     static final Map<Kind, String> OPTIONS = Map.of(
@@ -149,7 +150,7 @@ final class MigrateCommand extends ServerCommand {
     private final SourceLogin login = new SourceLogin();
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         if (isNamed() || rate < 0 || confirmations.size() > 2) {
             throw bad(
                     "Name the sides by SOURCE and TARGET only, with at most one --confirm for each. --rate cannot be negative.");
@@ -230,7 +231,7 @@ final class MigrateCommand extends ServerCommand {
             throws IOException {
         Migrations.End end = new Migrations.End(logins.settings(request), master, confirmation);
         try {
-            return MigrationSide.of(keep(MigrationSide.open(logins, console, request, end)), end);
+            return MigrationSide.of(keep(MigrationSide.open(logins, console::complain, request, end)), end);
         } catch (UnusableSideException unnamed) {
             throw new IllegalArgumentException(
                     "The Sentinels of " + word + " watch " + String.join(", ", unnamed.masters())
@@ -240,7 +241,7 @@ final class MigrateCommand extends ServerCommand {
     }
 
     @Override
-    int fail(Throwable failure) {
+    protected int fail(Throwable failure) {
         return failure instanceof MigrationException known
                 ? console.failed(MigrateJob.sentence(known.notice()))
                 : super.fail(failure);

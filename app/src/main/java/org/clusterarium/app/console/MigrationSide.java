@@ -1,10 +1,9 @@
 package org.clusterarium.app.console;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterarium.app.migration.Side;
 import org.clusterarium.app.servers.GatewayOptions.GatewayLimits;
@@ -31,9 +30,7 @@ public final class MigrationSide implements AutoCloseable {
      * @throws UnusableSideException with the masters of the Sentinels, if it is not clear which one is meant
      */
     public static MigrationSide connect(Environment environment, Migrations.End end) throws IOException {
-        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        Connection connection = open(
-                environment, new Console(nowhere, nowhere, false), ConnectionRequest.unsaved(end.connection()), end);
+        Connection connection = open(environment, warning -> {}, ConnectionRequest.unsaved(end.connection()), end);
         try {
             return new MigrationSide(connection.gateway(), of(connection, end));
         } catch (RuntimeException e) {
@@ -42,15 +39,16 @@ public final class MigrationSide implements AutoCloseable {
         }
     }
 
-    static Connection open(Environment environment, Console console, ConnectionRequest request, Migrations.End end)
+    public static Connection open(
+            Environment environment, Consumer<String> warnings, ConnectionRequest request, Migrations.End end)
             throws IOException {
-        return new ConnectionFactory(environment, console, request)
+        return new ConnectionFactory(environment, warnings, request)
                 .open(new ConnectionFactory.Options(
                         ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true));
     }
 
     /** @throws UnusableSideException as {@link #connect} */
-    static Side of(Connection connection, Migrations.End end) {
+    public static Side of(Connection connection, Migrations.End end) {
         connection.requireOneCluster();
         ConnectionSettings settings = end.connection();
         Optional<String> master = master(connection, settings, end);

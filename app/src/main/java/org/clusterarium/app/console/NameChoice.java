@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** One of these options is needed if a file would name real hosts. */
-final class NameChoice {
+public final class NameChoice {
     @Option(names = "--replace-names", description = "Call the hosts host01, host02 … and give them other addresses.")
     private boolean replaces;
 
@@ -17,7 +17,7 @@ final class NameChoice {
      * @param file what is saved, such as {@code page}
      * @throws IllegalStateException if there are real names and the user has not decided
      */
-    boolean replaces(String file, List<String> real) {
+    public boolean replaces(String file, List<String> real) {
         if (!replaces && !keeps && !real.isEmpty()) {
             throw new IllegalStateException("The " + file + " would contain the names of real hosts: "
                     + String.join(", ", real) + ". Add --replace-names to replace them, or --keep-names to save them.");

@@ -34,12 +34,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code cluster} that change single nodes: their membership, role or configuration. */
-final class NodeCommands {
+public final class NodeCommands {
     private NodeCommands() {}
 
     /** {@code cluster add-node}. */
     @Command(name = "add-node", description = "Adds an empty server as a master or a replica.")
-    static final class Add extends OperationCommand.Throttled {
+    public static final class Add extends OperationCommand.Throttled {
         /** What a replica to be may have: it copies everything anyway. */
         private static final Set<PlanObstacle> HOLDS_DATA = Set.of(PlanObstacle.HAS_SLOTS, PlanObstacle.NOT_EMPTY);
 
@@ -74,18 +74,18 @@ final class NodeCommands {
         private boolean discard;
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             address(newcomer);
             return request(seeds);
         }
 
         @Override
-        boolean mayRunBeside(Path journal) throws IOException {
+        protected boolean mayRunBeside(Path journal) throws IOException {
             return OperationJournals.waitsFor(journal, PlanKind.ADD_NODE);
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             return cluster.with(add(cluster, address(newcomer), replica || master.isPresent()));
         }
 
@@ -130,7 +130,7 @@ final class NodeCommands {
             name = "remove-node",
             aliases = "del-node",
             description = "Removes a server. First, other masters take its slots and replicas.")
-    static final class Remove extends OperationCommand.Throttled {
+    public static final class Remove extends OperationCommand.Throttled {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",
@@ -151,23 +151,23 @@ final class NodeCommands {
         private boolean shutdown;
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(besidesNode(words));
         }
 
         @Override
-        Set<Measure> measures() {
+        protected Set<Measure> measures() {
             return Set.of(measure);
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             return cluster.with(RemoveNodePlanner.plan(
                     cluster.picture(), new RemoveNodeRequest(cluster.node(words.getLast()), measure, hard, shutdown)));
         }
 
         @Override
-        int perform(Connection connection, PreviewedPlan planned) throws IOException {
+        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
             int exit = super.perform(connection, planned);
             if (exit == 0 && !dryRun) {
                 connection.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
@@ -180,7 +180,7 @@ final class NodeCommands {
     @Command(
             name = "replicate",
             description = "Makes a server a replica of another master. It must be a replica or an empty master.")
-    static final class Replicate extends OperationCommand {
+    public static final class Replicate extends OperationCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",
@@ -194,12 +194,12 @@ final class NodeCommands {
         private Optional<String> master = Optional.empty();
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(besidesNode(words));
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             return cluster.with(
                     ReplicatePlanner.plan(cluster.picture(), cluster.node(words.getLast()), master.map(cluster::node)));
         }
@@ -212,7 +212,7 @@ final class NodeCommands {
                 "Promotes a replica, and waits until every node knows it.",
                 "Outside a cluster: if the master is dead, name all its replicas first."
             })
-    static final class Failover extends OperationCommand {
+    public static final class Failover extends OperationCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",
@@ -227,12 +227,12 @@ final class NodeCommands {
         private boolean takeover;
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(besidesNode(words));
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             NodeId named = cluster.node(words.getLast());
             Optional<NodeId> master = cluster.topology().node(named).flatMap(ClusterNode::masterId);
             return cluster.with(FailoverPlanner.plan(
@@ -244,7 +244,7 @@ final class NodeCommands {
     @Command(
             name = "maintenance",
             description = "Moves the masters away from one host after the other, and waits while you work on the host.")
-    static final class Maintenance extends OperationCommand {
+    public static final class Maintenance extends OperationCommand {
         @Mixin
         private final Seeds seeds = new Seeds();
 
@@ -274,12 +274,12 @@ final class NodeCommands {
         private String version = "";
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             return request(seeds.all);
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             return cluster.with(
                     nodeByNode
                             ? MaintenancePlanner.nodeByNode(cluster.picture(), hosts, failBack, version)
@@ -294,7 +294,7 @@ final class NodeCommands {
                 "Sets a configuration option on all nodes, or on some.",
                 "Nodes that have a configuration file also save it there."
             })
-    static final class SetConfig extends OperationCommand {
+    public static final class SetConfig extends OperationCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] OPTION=VALUE",
                 arity = "1..*",
@@ -309,7 +309,7 @@ final class NodeCommands {
         private List<String> nodes = List.of();
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             if (!words.getLast().matches("(?s)[\\w.-]+=.*")) {
                 throw bad("The option comes last, as OPTION=VALUE: " + words.getLast());
             }
@@ -317,7 +317,7 @@ final class NodeCommands {
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) {
+        protected PreviewedPlan plan(Surveyed cluster) {
             Set<NodeId> chosen = nodes.stream().map(cluster::node).collect(Collectors.toSet());
             Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
             String[] setting = words.getLast().split("=", 2);

@@ -38,7 +38,6 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.PlanWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -48,7 +47,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. They return 1 if it did not reach its end. */
-abstract class OperationCommand extends ServerCommand {
+public abstract class OperationCommand extends ServerCommand {
     private static final String DEFAULT_PIPELINE = "64";
     private static final int MIN_TIMEOUT_MILLIS = 100;
 
@@ -83,7 +82,7 @@ abstract class OperationCommand extends ServerCommand {
     @Option(
             names = {"--dry-run", "--cluster-simulate"},
             description = "Only show the plan.")
-    boolean dryRun;
+    protected boolean dryRun;
 
     @Option(
             names = {"--save", "--plan"},
@@ -113,34 +112,34 @@ abstract class OperationCommand extends ServerCommand {
      *
      * @throws ParameterException if they make no sense
      */
-    abstract ConnectionRequest servers();
+    protected abstract ConnectionRequest servers();
 
     /**
      * Calls the planner.
      *
      * @throws RefusedException if there is no such plan
      */
-    abstract PreviewedPlan plan(Surveyed cluster) throws IOException;
+    protected abstract PreviewedPlan plan(Surveyed cluster) throws IOException;
 
     /** What the planner must know about the slots. */
-    Set<Measure> measures() {
+    protected Set<Measure> measures() {
         return Set.of();
     }
 
     /** Connects to the deployment for which the plan is made. */
-    Connection open(ConnectionRequest request) throws IOException {
+    protected Connection open(ConnectionRequest request) throws IOException {
         Connection connection = connect(request, true);
         connection.requireOneCluster();
         return connection;
     }
 
     /** Whether only a healthy cluster will do. */
-    boolean movesSlots() {
+    protected boolean movesSlots() {
         return false;
     }
 
     /** Whether an unfinished operation lets this one begin. */
-    boolean mayRunBeside(Path journal) throws IOException {
+    protected boolean mayRunBeside(Path journal) throws IOException {
         return false;
     }
 
@@ -149,7 +148,7 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     /** The harm that {@code --yes} accepts. */
-    Set<PlanObstacle> accepted() {
+    protected Set<PlanObstacle> accepted() {
         Set<PlanObstacle> accepted = EnumSet.noneOf(PlanObstacle.class);
 
         if (bigKeys) {
@@ -167,7 +166,7 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     @Override
-    final int run() throws IOException {
+    protected final int run() throws IOException {
         ConnectionRequest request = servers();
         if (timeoutMillis < MIN_TIMEOUT_MILLIS) {
             throw bad("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
@@ -198,13 +197,13 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     /** @param needsServers false if it is enough that Sentinels answer */
-    final Connection connect(ConnectionRequest request, boolean needsServers) throws IOException {
+    protected final Connection connect(ConnectionRequest request, boolean needsServers) throws IOException {
         Connection connection = connect(request, options(needsServers));
         connection.troubleTexts().forEach(console::complain);
         return connection;
     }
 
-    final ConnectionFactory.Options options(boolean needsServers) {
+    protected final ConnectionFactory.Options options(boolean needsServers) {
         GatewayLimits limits = dryRun
                 ? GatewayLimits.REMOTE
                 : GatewayLimits.OPERATION.withCommandTimeout(Duration.ofMillis(timeoutMillis));
@@ -212,12 +211,13 @@ abstract class OperationCommand extends ServerCommand {
                 dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, limits, confirmation.name, needsServers);
     }
 
-    final OperationContext context(Connection connection) {
+    protected final OperationContext context(Connection connection) {
         return connection.context(environment.backups());
     }
 
     private void requireNothingLeft(ClusterTopology now) throws IOException {
-        List<Path> open = dryRun ? List.of() : environment.journals(console).unfinished(now);
+        List<Path> open =
+                dryRun ? List.of() : environment.journals(console::complain).unfinished(now);
         for (Path path : open) {
             if (!mayRunBeside(path)) {
                 throw new IllegalStateException(inTheWay(path));
@@ -257,7 +257,7 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     /** Saves and prints the plan, and runs it unless this is a dry run. Returns the exit code. */
-    int perform(Connection connection, PreviewedPlan planned) throws IOException {
+    protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
         if (planFile.isPresent()) {
             PlanStore.save(planned.plan(), planFile.get());
         }
@@ -290,12 +290,12 @@ abstract class OperationCommand extends ServerCommand {
         }
     }
 
-    boolean isConfirmed() {
+    protected boolean isConfirmed() {
         return console.isConfirmed("Begin? Type yes: ");
     }
 
     /** Called when the user has agreed. */
-    OperationContext prepare(Connection connection) throws IOException {
+    protected OperationContext prepare(Connection connection) throws IOException {
         return context(connection);
     }
 
@@ -316,8 +316,8 @@ abstract class OperationCommand extends ServerCommand {
         ClusterTopology now = planned.topology();
         RunnerOptions options = RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.HARM);
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
-        try (OperationRun run =
-                OperationRun.begin(context, environment.journals(console), plan, now, options, pace(), report)) {
+        try (OperationRun run = OperationRun.begin(
+                context, environment.journals(console::complain), plan, now, options, pace(), report)) {
             untilBegun.close();
             if (yes) {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
@@ -343,7 +343,7 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     /** Empties the nodes of a cluster that could not be created. */
-    final OperationState clear(Connection connection, OperationRun create) throws IOException {
+    protected final OperationState clear(Connection connection, OperationRun create) throws IOException {
         if (new CreateRollback(context(connection), create.state().operation().plan()).reset()) {
             create.cancel();
         }
@@ -366,22 +366,22 @@ abstract class OperationCommand extends ServerCommand {
     }
 
     /** What planners get: the deployment as it is now. */
-    record Surveyed(Connection connection, ClusterSurvey survey) {
-        ClusterPicture picture() {
+    public record Surveyed(Connection connection, ClusterSurvey survey) {
+        public ClusterPicture picture() {
             return survey.picture();
         }
 
-        ClusterTopology topology() {
+        public ClusterTopology topology() {
             return picture().topology();
         }
 
         /** The node that the user names by id or address. */
-        NodeId node(String text) {
+        public NodeId node(String text) {
             return connection.node(text, topology());
         }
 
         /** Asks servers that are not members yet. */
-        JoinCandidates candidates() {
+        public JoinCandidates candidates() {
             return new JoinCandidates(
                     connection.gateway().forPolling(),
                     connection.gateway().routes(),
@@ -390,17 +390,17 @@ abstract class OperationCommand extends ServerCommand {
                             .routes(connection.gateway().routes().with(List.of(way))));
         }
 
-        PreviewedPlan with(Plan plan) {
+        public PreviewedPlan with(Plan plan) {
             return with(plan, List.of());
         }
 
-        PreviewedPlan with(Plan plan, List<String> notes) {
+        public PreviewedPlan with(Plan plan, List<String> notes) {
             return new PreviewedPlan(plan, survey, notes);
         }
     }
 
     /** A command that may move keys, and therefore has {@code --throttle}. */
-    abstract static class Throttled extends OperationCommand {
+    public abstract static class Throttled extends OperationCommand {
         @Mixin
         private final Pace throttle = new Pace();
 

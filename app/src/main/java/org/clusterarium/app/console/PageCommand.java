@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "page",
         description =
                 "Saves a simulation as one HTML file: readers kill hosts in their browser, without a network and without this program.")
-final class PageCommand extends SimulationCommand {
+public final class PageCommand extends SimulationCommand {
     private static final String JAVASCRIPT =
             "For browsers that refuse the usual page, as some versions of Safari do. The simulation is slower there.";
 
@@ -42,7 +42,7 @@ final class PageCommand extends SimulationCommand {
     private final NameChoice names = new NameChoice();
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         Scenario scenario = scenario(true);
         InventedNames invented = InventedNames.of(scenario);
         Scenario shown = names.replaces("page", invented.realNames()) ? invented.in(scenario) : scenario;
@@ -66,7 +66,7 @@ final class PageCommand extends SimulationCommand {
             name = "lessons",
             mixinStandardHelpOptions = true,
             description = "Saves lessons as web pages, with a list of all. Their experiments run in the browser.")
-    static final class Lessons extends BaseCommand {
+    public static final class Lessons extends BaseCommand {
 
         @Parameters(paramLabel = "FILE", description = "Your own lessons, in order (default: the built-in lessons).")
         private List<Path> files = new ArrayList<>();
@@ -78,7 +78,7 @@ final class PageCommand extends SimulationCommand {
         private boolean isJavaScript;
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             List<LessonPage> lessons = new ArrayList<>();
 
             for (Path file : files) {

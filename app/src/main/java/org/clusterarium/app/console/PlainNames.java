@@ -10,13 +10,13 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Reasons name nodes by their ids, because journals outlive addresses; on the screen they have the addresses that people know. */
-final class PlainNames {
+public final class PlainNames {
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{40}\\b");
 
     private final Map<String, String> names = new TreeMap<>();
 
     /** @param newcomers that the topology may not have yet */
-    PlainNames(ClusterTopology topology, List<PlannedNode> newcomers) {
+    public PlainNames(ClusterTopology topology, List<PlannedNode> newcomers) {
         newcomers.forEach(node -> put(node.id().value(), node.address()));
         topology.nodes().forEach(node -> put(node.id().value(), node.address()));
     }
@@ -28,7 +28,7 @@ final class PlainNames {
     }
 
     /** The text with addresses in the place of known ids. */
-    String in(String text) {
+    public String in(String text) {
         return ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(names.getOrDefault(id.group(), id.group())));
     }
 }

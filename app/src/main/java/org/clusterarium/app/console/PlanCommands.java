@@ -24,14 +24,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands for saved plans. */
-final class PlanCommands {
+public final class PlanCommands {
     private PlanCommands() {}
 
     /** {@code cluster plan}. */
     @Command(
             name = "plan",
             description = "Shows a saved plan. If you name a cluster, it also shows what the plan would do there now.")
-    static final class Show extends ServerCommand {
+    public static final class Show extends ServerCommand {
         @Parameters(index = "0", paramLabel = "FILE", description = "The plan.")
         private Path plan = Path.of("");
 
@@ -43,7 +43,7 @@ final class PlanCommands {
         private List<String> seeds = List.of();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             Optional<ConnectionRequest> request = requestIfNamed(seeds);
             Plan saved = PlanStore.load(plan);
             if (request.isEmpty()) {
@@ -60,7 +60,7 @@ final class PlanCommands {
         }
 
         @Override
-        int fail(Throwable failure) {
+        protected int fail(Throwable failure) {
             return failure instanceof MalformedTextException
                     ? console.failed(plan + ": " + failure.getMessage())
                     : super.fail(failure);
@@ -69,7 +69,7 @@ final class PlanCommands {
 
     /** {@code cluster apply}. */
     @Command(name = "apply", description = "Runs a saved plan, if it still fits the cluster.")
-    static final class Apply extends OperationCommand.Throttled {
+    public static final class Apply extends OperationCommand.Throttled {
         @Parameters(
                 paramLabel = "FILE [HOST:PORT]",
                 arity = "1..*",
@@ -88,19 +88,19 @@ final class PlanCommands {
         }
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             List<String> seeds = new ArrayList<>(words);
             seeds.remove(file());
             return request(seeds).with(login.at(Optional.empty(), this));
         }
 
         @Override
-        PreviewedPlan plan(Surveyed cluster) throws IOException {
+        protected PreviewedPlan plan(Surveyed cluster) throws IOException {
             return PreviewedPlan.ofSaved(stillEmpty(cluster, PlanStore.load(Path.of(file()))), cluster.survey());
         }
 
         @Override
-        int perform(Connection connection, PreviewedPlan planned) throws IOException {
+        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
             environment.logInAtSource(connection, servers(), planned.plan());
             return super.perform(connection, planned);
         }

@@ -32,8 +32,9 @@ import org.clusterarium.views.words.Quantities;
  * @param found what the slots that move hold
  * @param pace at which its keys will move
  */
-record PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
-    PreviewedPlan {
+public record PreviewedPlan(
+        Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
+    public PreviewedPlan {
         notes = List.copyOf(notes);
     }
 

@@ -52,7 +52,7 @@ final class ProgramCommands {
             description = "Prints the version, and the folders in which the program saves its files.")
     static final class Version extends BaseCommand {
         @Override
-        int run() {
+        protected int run() {
             ProductVersion.lines().forEach(console::println);
             console.println("Audit log, journals and history: " + environment.stateFolder());
             console.println("Settings: " + environment.settingsFile());

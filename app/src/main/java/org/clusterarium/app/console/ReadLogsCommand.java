@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Name the logs of all servers: plain, rotated or compressed files, or folders with them.",
             "Logs do not say who owns which slots. To add that, name a nodes.conf, too."
         })
-final class ReadLogsCommand extends BaseCommand {
+public final class ReadLogsCommand extends BaseCommand {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Log files, or folders with them.")
@@ -65,7 +65,7 @@ final class ReadLogsCommand extends BaseCommand {
 
     /** Returns 0 if there was something to read, 1 otherwise. */
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         ZoneId zone = zoneName.map(this::zone).orElseGet(ZoneId::systemDefault);
         LogFiles read = LogFiles.read(files, zone);
         read.complaints().forEach(console::complain);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** {@code cluster rebalance}. */
 @Command(name = "rebalance", description = "Gives every master its share of the slots, with as few moves as possible.")
-final class RebalanceCommand extends OperationCommand.Throttled {
+public final class RebalanceCommand extends OperationCommand.Throttled {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -50,7 +50,7 @@ final class RebalanceCommand extends OperationCommand.Throttled {
     private Measure measure = Measure.SLOTS;
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         weights.forEach((node, weight) -> {
             if (!(weight >= 0)) {
                 throw bad("A weight must be 0 or more, not " + weight + " for " + node);
@@ -63,17 +63,17 @@ final class RebalanceCommand extends OperationCommand.Throttled {
     }
 
     @Override
-    Set<Measure> measures() {
+    protected Set<Measure> measures() {
         return Set.of(measure);
     }
 
     @Override
-    boolean movesSlots() {
+    protected boolean movesSlots() {
         return true;
     }
 
     @Override
-    PreviewedPlan plan(Surveyed cluster) {
+    protected PreviewedPlan plan(Surveyed cluster) {
         Map<NodeId, Double> byId = new LinkedHashMap<>();
         weights.forEach((node, weight) -> byId.put(cluster.node(node), weight));
         Plan plan = RebalancePlanner.plan(

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
             "Moves slots with their keys to a master.",
             "Ctrl-C stops at a safe point. 'cluster resume' then continues or goes back."
         })
-final class ReshardCommand extends OperationCommand.Throttled {
+public final class ReshardCommand extends OperationCommand.Throttled {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -42,7 +42,7 @@ final class ReshardCommand extends OperationCommand.Throttled {
     private Which which;
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         Amount amount = which.amount;
         if (amount != null && (amount.slots < 1 || amount.slots > HashSlot.COUNT)) {
             throw bad("--slots must be 1 to " + HashSlot.COUNT + ", not " + amount.slots);
@@ -51,12 +51,12 @@ final class ReshardCommand extends OperationCommand.Throttled {
     }
 
     @Override
-    boolean movesSlots() {
+    protected boolean movesSlots() {
         return true;
     }
 
     @Override
-    PreviewedPlan plan(Surveyed cluster) {
+    protected PreviewedPlan plan(Surveyed cluster) {
         NodeId target = cluster.node(to);
         Amount amount = which.amount;
         if (amount != null) {

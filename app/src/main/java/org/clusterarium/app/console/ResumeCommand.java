@@ -24,7 +24,6 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.PlanWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "resume",
         description = "Continues an interrupted operation. First it compares the journal with the cluster.")
-final class ResumeCommand extends ServerCommand {
+public final class ResumeCommand extends ServerCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -73,14 +72,14 @@ final class ResumeCommand extends ServerCommand {
 
     /** Returns 1 if something is left to do. */
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         boolean rollsBack = routes != null && routes.rollBack;
         boolean leaves = routes != null && routes.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.at(Optional.empty(), this));
         Connection connection =
                 connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
         connection.troubleTexts().forEach(console::complain);
-        OperationJournals journals = environment.journals(console);
+        OperationJournals journals = environment.journals(console::complain);
         List<NodeView> views = connection.views();
         ClusterTopology now = MergedView.of(views);
         List<Path> open = journals.unfinished(now);
@@ -150,7 +149,7 @@ final class ResumeCommand extends ServerCommand {
             return leave(run, views);
         }
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
-        try (OperationRun back = run.wayBack(environment.journals(console), recovery, now, report)) {
+        try (OperationRun back = run.wayBack(environment.journals(console::complain), recovery, now, report)) {
             int end = report.follow(connection, back, () -> back.run(now));
             if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
                 new ServerVersions(connection.again().answers()).afterRollBack().forEach(console::println);

@@ -27,7 +27,7 @@ public final class SafeStop implements AutoCloseable {
     }
 
     /** Catches the signals, and waits at most this long for the safe point. */
-    SafeStop(Runnable stop, String wayOn, Duration timeout) {
+    public SafeStop(Runnable stop, String wayOn, Duration timeout) {
         this.wayOn = wayOn;
         this.timeout = timeout;
         this.hook = new Thread(() -> stop(stop), "safe-stop");

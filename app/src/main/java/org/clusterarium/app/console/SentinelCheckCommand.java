@@ -18,7 +18,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
-import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.FindingWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
             "Checks whether the Sentinels could fail over now, and finds what prevents it.",
             "Exit codes: 0 healthy, 1 outage, 3 a server did not answer, 4 at risk."
         })
-final class SentinelCheckCommand extends ServerCommand {
+public final class SentinelCheckCommand extends ServerCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 
@@ -45,7 +44,7 @@ final class SentinelCheckCommand extends ServerCommand {
     private final HealthReport.AcceptedRisks accepted = new HealthReport.AcceptedRisks();
 
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
         SettledCheck check = SettledCheck.ofSentinels(
                 connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name));
@@ -56,8 +55,8 @@ final class SentinelCheckCommand extends ServerCommand {
         }
         SentinelStatus status = new SentinelStatus(check.sentinels(), console);
         ClusterTopology servers = connection.views().isEmpty() ? ClusterTopology.EMPTY : connection.topology();
-        evidence.with(
-                new StoredFacts(StoredFactsReader.openJournals(environment.journals(console), servers), List.of()));
+        evidence.with(new StoredFacts(
+                StoredFactsReader.openJournals(environment.journals(console::complain), servers), List.of()));
         FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),
@@ -73,7 +72,7 @@ final class SentinelCheckCommand extends ServerCommand {
     }
 
     @Override
-    int fail(Throwable failure) {
+    protected int fail(Throwable failure) {
         super.fail(failure);
         return HealthReport.UNKNOWN;
     }
@@ -110,12 +109,12 @@ final class SentinelCheckCommand extends ServerCommand {
     @Command(
             name = "info",
             description = "Says for each master whether the Sentinels would replace it, and what each Sentinel thinks.")
-    static final class Info extends ServerCommand {
+    public static final class Info extends ServerCommand {
         @Mixin
         private final Seeds seeds = new Seeds();
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             Connection connection = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
             SentinelStatus status =
                     new SentinelStatus(SettledCheck.once(connection).sentinels(), console);

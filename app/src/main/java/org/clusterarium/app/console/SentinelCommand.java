@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base of the commands that change all Sentinels. Their arguments are addresses to ask, then what the command itself needs. */
-abstract class SentinelCommand extends OperationCommand {
+public abstract class SentinelCommand extends OperationCommand {
     private static final String MASTER_BEHIND_ADDRESS =
             "The address of a Sentinel or server, then the name of the master";
 
@@ -38,12 +38,12 @@ abstract class SentinelCommand extends OperationCommand {
     }
 
     @Override
-    ConnectionRequest servers() {
+    protected ConnectionRequest servers() {
         return request(seeds());
     }
 
     @Override
-    Connection open(ConnectionRequest request) throws IOException {
+    protected Connection open(ConnectionRequest request) throws IOException {
         Connection connection = connect(request, false);
         connection.watching().ofSeeds();
         connection.requireOneCluster();
@@ -51,7 +51,7 @@ abstract class SentinelCommand extends OperationCommand {
     }
 
     @Override
-    final PreviewedPlan plan(Surveyed cluster) {
+    protected final PreviewedPlan plan(Surveyed cluster) {
         return cluster.with(steps(cluster), silentSentinels(cluster));
     }
 
@@ -89,7 +89,7 @@ abstract class SentinelCommand extends OperationCommand {
             name = "failover",
             description =
                     "Lets the Sentinels promote a replica. If the master is running Redis 6.2 or newer, no write is lost.")
-    static final class Failover extends SentinelCommand {
+    public static final class Failover extends SentinelCommand {
         @Mixin
         private final WatchedMaster watched = new WatchedMaster();
 
@@ -117,7 +117,7 @@ abstract class SentinelCommand extends OperationCommand {
                 "Removes dead replicas and Sentinels from the lists of all Sentinels.",
                 "Dead Sentinels count when a leader is elected."
             })
-    static final class Reset extends SentinelCommand {
+    public static final class Reset extends SentinelCommand {
         @Mixin
         private final WatchedMaster watched = new WatchedMaster();
 
@@ -133,7 +133,7 @@ abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        Set<PlanObstacle> accepted() {
+        protected Set<PlanObstacle> accepted() {
             Set<PlanObstacle> accepted = super.accepted();
             if (forgetsServers) {
                 accepted.add(PlanObstacle.SERVER_FORGOTTEN);
@@ -149,7 +149,7 @@ abstract class SentinelCommand extends OperationCommand {
 
     /** {@code sentinel remove}. */
     @Command(name = "remove", description = "Removes a master from all Sentinels.")
-    static final class Remove extends SentinelCommand {
+    public static final class Remove extends SentinelCommand {
         @Mixin
         private final WatchedMaster watched = new WatchedMaster();
 
@@ -166,7 +166,7 @@ abstract class SentinelCommand extends OperationCommand {
 
     /** {@code sentinel monitor}. */
     @Command(name = "monitor", description = "Adds a master to all Sentinels.")
-    static final class Monitor extends SentinelCommand {
+    public static final class Monitor extends SentinelCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] MASTER HOST:PORT QUORUM",
                 arity = "0..*",
@@ -179,7 +179,7 @@ abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             if (rest().size() != 3 || !rest().get(2).matches("[0-9]{1,9}")) {
                 throw bad("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
             }
@@ -192,7 +192,7 @@ abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        Connection open(ConnectionRequest request) throws IOException {
+        protected Connection open(ConnectionRequest request) throws IOException {
             Connection connection = super.open(request);
             // Sentinels that watch nothing know no server
             Connection atMaster = connection.views().isEmpty() ? connection.at(server()) : connection;
@@ -231,7 +231,7 @@ abstract class SentinelCommand extends OperationCommand {
 
     /** {@code sentinel set}. */
     @Command(name = "set", description = "Sets an option on all Sentinels, such as quorum or down-after-milliseconds.")
-    static final class SetOption extends SentinelCommand {
+    public static final class SetOption extends SentinelCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] MASTER OPTION VALUE",
                 arity = "0..*",
@@ -244,7 +244,7 @@ abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        ConnectionRequest servers() {
+        protected ConnectionRequest servers() {
             if (rest().size() != 3) {
                 throw bad("A name, an option and a value are needed, such as mymaster quorum 2.");
             }

@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Base of the commands that connect to a deployment. The options have the names that redis-cli gives them. */
-abstract class ServerCommand extends BaseCommand {
+public abstract class ServerCommand extends BaseCommand {
     static final String NO_PASSWORDS =
             "Do not pass passwords as arguments, because process lists show them: use REDISCLI_AUTH, --askpass or --pass-file.";
 
@@ -128,7 +128,7 @@ abstract class ServerCommand extends BaseCommand {
     private final List<Connection> connections = new ArrayList<>();
 
     /** Connects read-only to one deployment. */
-    final Connection observe(List<String> seeds) throws IOException {
+    protected final Connection observe(List<String> seeds) throws IOException {
         return connect(request(seeds), ConnectionMode.OBSERVE, "");
     }
 
@@ -137,7 +137,8 @@ abstract class ServerCommand extends BaseCommand {
      *
      * @param confirmation typed name of the connection, empty for none
      */
-    final Connection connect(ConnectionRequest request, ConnectionMode mode, String confirmation) throws IOException {
+    protected final Connection connect(ConnectionRequest request, ConnectionMode mode, String confirmation)
+            throws IOException {
         GatewayLimits limits = mode == ConnectionMode.OPERATE ? GatewayLimits.OPERATION : GatewayLimits.REMOTE;
         Connection connection = connect(request, new ConnectionFactory.Options(mode, limits, confirmation, true));
         connection.requireOneCluster();
@@ -145,17 +146,17 @@ abstract class ServerCommand extends BaseCommand {
     }
 
     /** Connects to servers that may belong to several clusters. All connections end with the command. */
-    final Connection connect(ConnectionRequest request, ConnectionFactory.Options options) throws IOException {
-        return keep(new ConnectionFactory(environment, console, request).open(options));
+    public final Connection connect(ConnectionRequest request, ConnectionFactory.Options options) throws IOException {
+        return keep(new ConnectionFactory(environment, console::complain, request).open(options));
     }
 
-    final Connection keep(Connection connection) {
+    protected final Connection keep(Connection connection) {
         connections.add(connection);
         return connection;
     }
 
     @Override
-    int fail(Throwable failure) {
+    protected int fail(Throwable failure) {
         String why = Console.explain(failure);
         for (Connection connection : connections) {
             why = connection.withAddresses(why);
@@ -164,21 +165,21 @@ abstract class ServerCommand extends BaseCommand {
     }
 
     @Override
-    final void close() {
+    protected final void close() {
         while (!connections.isEmpty()) {
             connections.removeLast().gateway().close();
         }
     }
 
     /** Whether an option says how to reach the servers. */
-    static boolean isOneOf(OptionSpec option) {
+    public static boolean isOneOf(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && field.getDeclaringClass() == ServerCommand.class
                 && !option.usageHelp();
     }
 
     /** Empty if neither a node nor a saved connection is named. */
-    final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
+    protected final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
         return texts.isEmpty() && !isNamed() ? Optional.empty() : Optional.of(request(texts));
     }
 
@@ -188,7 +189,7 @@ abstract class ServerCommand extends BaseCommand {
      * @param texts further addresses or URIs
      * @throws ParameterException if no node is named, or one cannot be read
      */
-    final ConnectionRequest request(List<String> texts) {
+    protected final ConnectionRequest request(List<String> texts) {
         return checked(() -> parse(texts));
     }
 
@@ -231,12 +232,12 @@ abstract class ServerCommand extends BaseCommand {
     }
 
     /** Whether a node or a saved connection is named by an option. */
-    final boolean isNamed() {
+    protected final boolean isNamed() {
         return host != null || port != null || saved != null;
     }
 
     /** @throws ParameterException unless the text is one address */
-    final NodeAddress address(String text) {
+    protected final NodeAddress address(String text) {
         List<NodeAddress> addresses = checked(() -> SeedText.parse(text).seeds());
         if (addresses.size() != 1) {
             throw bad("One address is needed, as HOST:PORT: " + text);
@@ -245,13 +246,13 @@ abstract class ServerCommand extends BaseCommand {
     }
 
     /** The server to ask first where the last word names a node: an address that stands alone is asked itself. */
-    final List<String> besidesNode(List<String> words) {
+    protected final List<String> besidesNode(List<String> words) {
         boolean isAlone = words.size() == 1 && !isNamed() && words.get(0).contains(":");
         return isAlone ? words : beforeLast(words);
     }
 
     /** All words but the last. */
-    static List<String> beforeLast(List<String> words) {
+    protected static List<String> beforeLast(List<String> words) {
         return words.subList(0, words.size() - 1);
     }
 
@@ -270,7 +271,7 @@ abstract class ServerCommand extends BaseCommand {
      * @param where it was typed
      * @param login with the user
      */
-    final SshSettings ssh(String where, String login) {
+    protected final SshSettings ssh(String where, String login) {
         int at = login.lastIndexOf('@');
         if (at < 1) {
             throw bad(where + " needs USER@HOST: " + login);
@@ -295,21 +296,21 @@ abstract class ServerCommand extends BaseCommand {
     }
 
     /** Nodes of the deployment, for commands that take no other words. */
-    static final class Seeds {
+    public static final class Seeds {
         @Parameters(
                 paramLabel = "HOST:PORT",
                 arity = "0..*",
                 description = "Nodes of the deployment, or redis:// URIs. One is enough.")
-        List<String> all = new ArrayList<>();
+        public List<String> all = new ArrayList<>();
     }
 
     /** The typed name without which production is not changed. */
-    static final class Confirmation {
+    public static final class Confirmation {
         @Option(
                 names = "--confirm",
                 paramLabel = "NAME",
                 defaultValue = "",
                 description = "Name of the saved connection. Needed for changes if it is labelled PROD.")
-        String name = "";
+        public String name = "";
     }
 }

@@ -13,7 +13,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.views.operation.Confirmation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Sets cluster-node-timeout on every node, or on none if one does not answer.",
             "The nodes also save it in their configuration files."
         })
-final class SetTimeoutCommand extends ServerCommand {
+public final class SetTimeoutCommand extends ServerCommand {
     /** With less, a cluster fails over whenever one of its machines is busy. */
     private static final int MIN_TIMEOUT_MILLIS = 100;
 
@@ -54,7 +53,7 @@ final class SetTimeoutCommand extends ServerCommand {
 
     /** Nodes with different timeouts disagree on which node has failed, so all are changed or none. */
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         String typed = words.getLast();
         if (!typed.matches("[0-9]{1,9}") || Integer.parseInt(typed) < MIN_TIMEOUT_MILLIS) {
             throw bad("The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);

@@ -22,18 +22,18 @@ import org.clusterarium.model.topology.SentinelReports;
  * @param evidence of the last survey
  * @param firstFindings of the first survey; empty if it was the only one
  */
-record SettledCheck(
+public record SettledCheck(
         Connection connection, SentinelReports sentinels, HealthEvidence evidence, List<Finding> firstFindings) {
     /** Sentinels need this long to find each other after a failover or a start. */
     private static final long SENTINELS_SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Waits for what passes by itself between servers, such as a handshake. */
-    static SettledCheck ofServers(Connection connection) {
+    public static SettledCheck ofServers(Connection connection) {
         return settled(connection, Connection.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
     }
 
     /** Waits while anything is wrong. No server needs to answer. */
-    static SettledCheck ofSentinels(Connection connection) {
+    public static SettledCheck ofSentinels(Connection connection) {
         return settled(
                 connection,
                 SENTINELS_SETTLING_NANOS,
@@ -42,7 +42,7 @@ record SettledCheck(
     }
 
     /** Surveys once. */
-    static SettledCheck once(Connection connection) {
+    public static SettledCheck once(Connection connection) {
         Optional<ClusterSurvey> survey =
                 connection.answers().isEmpty() ? Optional.empty() : Optional.of(connection.survey(Set.of()));
         SentinelReports sentinels =

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "run",
         mixinStandardHelpOptions = true,
         description = "Simulates a cluster with random faults, and checks that it recovers.")
-final class SimRunCommand extends BaseCommand {
+public final class SimRunCommand extends BaseCommand {
     private static final double MICROS_PER_SECOND = 1e6;
 
     @Option(
@@ -87,7 +87,7 @@ final class SimRunCommand extends BaseCommand {
     private int quorum;
 
     @Override
-    int run() {
+    protected int run() {
         return sentinels > 0 ? run(checked(this::group)) : run(checked(this::options));
     }
 

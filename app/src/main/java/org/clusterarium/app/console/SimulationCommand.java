@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Base of the commands that simulate a copy of a deployment, a saved simulation, or a new cluster. */
-abstract class SimulationCommand extends ServerCommand {
+public abstract class SimulationCommand extends ServerCommand {
     private static final String FIRST_WORD = "clusterarium-simulation";
 
     private static final int PINGS = 10;
@@ -116,10 +116,10 @@ abstract class SimulationCommand extends ServerCommand {
 
     /** {@code sim show}. */
     @Command(name = "show", description = "Opens a simulation in the window.")
-    static final class Show extends SimulationCommand {
+    public static final class Show extends SimulationCommand {
 
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             WindowLauncher window = WindowLauncher.load();
             return window.hasDisplay(environment)
                     ? window.open(environment, console, scenario(false))
@@ -129,7 +129,7 @@ abstract class SimulationCommand extends ServerCommand {
 
     /** {@code sim replay}. */
     @Command(name = "replay", description = "Runs a saved simulation without a window, and prints what happens.")
-    static final class Replay extends SimulationCommand {
+    public static final class Replay extends SimulationCommand {
         @Option(
                 names = "--duration",
                 paramLabel = "SECONDS",
@@ -139,7 +139,7 @@ abstract class SimulationCommand extends ServerCommand {
 
         /** The hash of the trace lets the user compare two runs. */
         @Override
-        int run() throws IOException {
+        protected int run() throws IOException {
             if (seconds < 0) {
                 throw bad("The duration must not be negative: " + seconds);
             }

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The login at the server that an import or a migration takes its keys from. */
-final class SourceLogin {
+public final class SourceLogin {
     @Option(
             names = {"--from-user", "--cluster-from-user"},
             paramLabel = "NAME",
@@ -36,7 +36,7 @@ final class SourceLogin {
      * @param address empty if only the plan tells
      * @throws CommandLine.ParameterException if a password is an argument
      */
-    ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
+    public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
         if (refused != null) {
             throw command.bad(ServerCommand.NO_PASSWORDS);
         }

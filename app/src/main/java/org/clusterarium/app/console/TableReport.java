@@ -11,7 +11,7 @@ import org.clusterarium.views.words.InvestigationWords;
 import picocli.CommandLine.Option;
 
 /** Writes an answer and its table. Its options say how the table is sorted, filtered and written. */
-final class TableReport {
+public final class TableReport {
     /** Longer cells push the rest of their row to the right. */
     private static final int WIDEST = 40;
 
@@ -28,14 +28,14 @@ final class TableReport {
     @Option(names = "--csv", description = "Write the table as CSV.")
     private boolean csv;
 
-    void validate(BaseCommand command) {
+    public void validate(BaseCommand command) {
         if (csv && command.console.json()) {
             throw command.bad("Choose --csv or --json.");
         }
     }
 
     /** @param notes what is missing or worth knowing besides */
-    void tell(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
+    public void tell(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
         Table sorted = sort.isEmpty() ? whole : whole.sortedBy(sort);
         Table table = filter.isEmpty() ? sorted : sorted.matching(filter);
         if (!console.json()) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.text.OperatingSystem;
 
 /** What the output of the process can show: colours, progress and letters outside ASCII. */
-final class Terminal {
+public final class Terminal {
     private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
     /** Windows Terminal, ConEmu and editors set one of these. The old console of Windows sets none, and prints escape codes as text. */
     private static final List<String> MODERN_ON_WINDOWS = List.of("WT_SESSION", "ConEmuANSI", "TERM_PROGRAM");
@@ -26,12 +26,12 @@ final class Terminal {
     private Terminal() {}
 
     /** Whether the error stream goes to a terminal. */
-    static boolean showsProgress() {
+    public static boolean showsProgress() {
         return isTerminal(2);
     }
 
     /** Whether the output goes to a terminal that shows colours. */
-    static boolean showsColours() {
+    public static boolean showsColours() {
         return allowsColours(SYSTEM, System.getenv()) && isTerminal(1);
     }
 
@@ -62,7 +62,7 @@ final class Terminal {
      * Writes in the charset of the stream, which on Windows is the code page of the console. JSON is always UTF-8. So is the output of services and
      * containers, which Java takes for ASCII because they have no locale.
      */
-    static PrintWriter writer(PrintStream stream, boolean json) {
+    public static PrintWriter writer(PrintStream stream, boolean json) {
         Charset charset = stream.charset();
         if (json || charset.equals(StandardCharsets.UTF_8) || charset.equals(StandardCharsets.US_ASCII)) {
             return new PrintWriter(stream, true, StandardCharsets.UTF_8);

@@ -22,7 +22,7 @@ public final class TrainingCommands {
                 List.of("cluster", "check", address),
                 List.of("cluster", "info", address, "--json"),
                 List.of("cluster", "reshard", address, "--to", address, "--slots", SLOTS, "--yes"))) {
-            ClusterariumCommand.commandLine(environment).execute(command.toArray(String[]::new));
+            CommandRunner.load().run(environment, command.toArray(String[]::new));
         }
         return true;
     }

@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "Serves /metrics for Prometheus, and the history for the window.",
             "Without an address, it watches the connections that you saved in the window."
         })
-final class WatchCommand extends ServerCommand {
+public final class WatchCommand extends ServerCommand {
     /** So soon the collector knows of maintenance that the user announces in the window. */
     private static final long SETTINGS_SECONDS = 5;
 
@@ -111,7 +111,7 @@ final class WatchCommand extends ServerCommand {
 
     /** Only reads from the servers. Returns 0 when the process is told to end, or its thread is interrupted. */
     @Override
-    int run() throws IOException {
+    protected int run() throws IOException {
         List<ConnectionRequest> requests =
                 new ArrayList<>(deployments.stream().map(this::deployment).toList());
         if (isNamed() && requests.isEmpty()) {

@@ -26,11 +26,11 @@ public final class SystemCommands {
     private SystemCommands() {}
 
     /** @throws IOException if the system has no program for it, or that program fails */
-    static void showOnDesktop(String title, String text) throws IOException, InterruptedException {
+    public static void showOnDesktop(String title, String text) throws IOException, InterruptedException {
         run(onDesktop(SYSTEM, title, text), Map.of("CLUSTERARIUM_TITLE", title, "CLUSTERARIUM_TEXT", text), "");
     }
 
-    static List<String> onDesktop(OperatingSystem system, String title, String text) {
+    public static List<String> onDesktop(OperatingSystem system, String title, String text) {
         if (system == OperatingSystem.WINDOWS) {
             return List.of("powershell", "-NoProfile", "-NonInteractive", "-Command", TOAST);
         } else if (system == OperatingSystem.MACOS) {

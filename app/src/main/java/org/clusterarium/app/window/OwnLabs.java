@@ -2,8 +2,6 @@ package org.clusterarium.app.window;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.clusterarium.app.console.ClusterariumCommand;
+import org.clusterarium.app.console.CommandRunner;
 import org.clusterarium.app.console.Environment;
-import org.clusterarium.app.console.ExperimentArguments;
 import org.clusterarium.app.console.FreePorts;
 import org.clusterarium.app.console.LabBorder;
 import org.clusterarium.app.servers.NodeSecret;
@@ -45,7 +42,6 @@ import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /** Labs and simulations that the user starts from the window. */
 public final class OwnLabs implements Labs, AutoCloseable {
@@ -189,14 +185,10 @@ public final class OwnLabs implements Labs, AutoCloseable {
             Map<String, String> all = new HashMap<>(environment);
             all.put(Environment.STATE_VARIABLE, folder());
             all.put(Environment.CONFIG_VARIABLE, folder());
-            String[] words = arguments.toArray(String[]::new);
-            StringWriter printed = new StringWriter();
-            PrintWriter writer = new PrintWriter(printed);
-            CommandLine line = ExperimentArguments.restrict(ClusterariumCommand.commandLine(
-                    new Environment(new Properties(), all, InputStream.nullInputStream(), Optional.of(border)), words));
-            line.setOut(writer).setErr(writer).execute(words);
-            writer.flush();
-            return printed.toString();
+            return CommandRunner.load()
+                    .runForLesson(
+                            new Environment(new Properties(), all, InputStream.nullInputStream(), Optional.of(border)),
+                            arguments.toArray(String[]::new));
         }
 
         @Override

@@ -50,7 +50,7 @@ class ProgramCommandsTest {
                         new Environment(new Properties(), Map.of(), InputStream.nullInputStream()), "version")
                 .addSubcommand("grow", new BaseCommand() {
                     @Override
-                    int run() {
+                    protected int run() {
                         throw new OutOfMemoryError("Java heap space");
                     }
                 })

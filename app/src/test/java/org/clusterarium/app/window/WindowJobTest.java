@@ -35,14 +35,45 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class WindowJobTest {
-    @TempDir
-    Path folder;
-
-    /** One test, because a toolkit that has ended cannot be started again in the same process. */
+    /** The window runs in a process of its own, because JavaFX cannot start again in a process in which it has ended. */
     @Test
-    void aWindowClosedInTheMiddleOfAFailoverLeavesNothingAndRemembersItself() throws Exception {
+    void aWindowClosedInTheMiddleOfAFailoverLeavesNothingAndRemembersItself(@TempDir Path folder) throws Exception {
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        WindowJobTest.class.getName(),
+                        folder.toString(),
+                        Integer.toString(RealRedis.freePort()))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(Files.readString(folder.resolve("settings.json"))).contains("\"lastDeployment\"", "\"theme\"");
+    }
+
+    /** Takes the folder of the settings and the first port of the lab. The exit code is 0 if all assertions hold. */
+    public static void main(String[] arguments) {
+        try {
+            closeDuringFailover(Path.of(arguments[0]), Integer.parseInt(arguments[1]));
+            System.exit(0);
+        } catch (Exception | AssertionError failure) {
+            // the thread of an open window would keep the process alive
+            System.getLogger(WindowJobTest.class.getName()).log(System.Logger.Level.ERROR, "failed", failure);
+            System.exit(1);
+        }
+    }
+
+    private static void closeDuringFailover(Path folder, int port) throws Exception {
         Display.useHeadlessPlatform();
-        int port = RealRedis.freePort();
         Properties properties = new Properties();
         properties.setProperty("clusterarium.config.dir", folder.toString());
         StringWriter err = new StringWriter();
@@ -91,7 +122,6 @@ class WindowJobTest {
         assertThat(exit.get(60, TimeUnit.SECONDS)).as(err.toString()).isZero();
         assertFree(TakenPorts.hostAddress(0), port);
         assertFree(TakenPorts.hostAddress(1), port + 10_000);
-        assertThat(Files.readString(folder.resolve("settings.json"))).contains("\"lastDeployment\"", "\"theme\"");
     }
 
     private static void assertFree(String host, int port) throws IOException {
