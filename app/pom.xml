@@ -90,13 +90,13 @@
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <exclude>org/clusterarium/app/console/build.properties</exclude>
+          <exclude>org/clusterarium/app/launch/build.properties</exclude>
         </excludes>
       </resource>
       <resource>
         <directory>src/main/resources</directory>
         <includes>
-          <include>org/clusterarium/app/console/build.properties</include>
+          <include>org/clusterarium/app/launch/build.properties</include>
         </includes>
         <filtering>true</filtering>
       </resource>
@@ -209,7 +209,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
+                <argument>--module=org.clusterarium.app/org.clusterarium.app.cli.Main</argument>
                 <argument>shell-files</argument>
                 <argument>${project.build.directory}/dist/share</argument>
               </arguments>
@@ -228,7 +228,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
+                <argument>--module=org.clusterarium.app/org.clusterarium.app.cli.Main</argument>
                 <argument>sim</argument>
                 <argument>lessons</argument>
                 <argument>--out=${project.build.directory}/web/lessons</argument>
@@ -320,7 +320,7 @@
                     <argument>@${project.build.directory}/dist/conf/jvm.options</argument>
                     <argument>-Dclusterarium.demo.dir=${project.build.directory}/demo</argument>
                     <argument>--module-path=${project.build.directory}/dist/lib</argument>
-                    <argument>--module=org.clusterarium.app/org.clusterarium.app.console.Main</argument>
+                    <argument>--module=org.clusterarium.app/org.clusterarium.app.cli.Main</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -24,7 +24,7 @@ if "%~1 %~2"=="sim replay" set short="@%dist%\conf\simulation.options"
 set "thorough="
 if "%~1"=="keys" set "thorough=-XX:TieredStopAtLevel=4"
 if "%~1"=="migrate" set "thorough=-XX:TieredStopAtLevel=4"
-"%java%" "@%dist%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.console.Main %*
+"%java%" "@%dist%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.cli.Main %*
 exit /b %ERRORLEVEL%
 
 :consider

@@ -30,30 +30,64 @@ module org.clusterarium.app {
     // the records of a report are copied with invented names
     opens org.clusterarium.app.report to
             org.clusterarium.model;
-    opens org.clusterarium.app.console to
+    opens org.clusterarium.app.cli to
             com.fasterxml.jackson.databind,
             info.picocli;
-    opens org.clusterarium.app.fleet to
+    opens org.clusterarium.app.cli.base to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.cluster to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.incident to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.keys to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.lab to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.migrate to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.operation to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.sentinel to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.sim to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.cli.watch to
+            com.fasterxml.jackson.databind,
+            info.picocli;
+    opens org.clusterarium.app.launch to
             com.fasterxml.jackson.databind;
-    opens org.clusterarium.app.keys to
+    opens org.clusterarium.app.collector to
             com.fasterxml.jackson.databind;
-    opens org.clusterarium.app.operation.backup to
+    opens org.clusterarium.app.engine.monitor.fleet to
+            com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.engine.keys to
+            com.fasterxml.jackson.databind;
+    opens org.clusterarium.app.engine.operation.backup to
             com.fasterxml.jackson.databind;
     opens org.clusterarium.app.page to
             com.fasterxml.jackson.databind;
-    opens org.clusterarium.app.storage to
+    opens org.clusterarium.app.engine.storage to
             com.fasterxml.jackson.databind;
-    opens org.clusterarium.app.history to
+    opens org.clusterarium.app.engine.history to
             org.clusterarium.model;
     opens org.clusterarium.app.window to
             com.fasterxml.jackson.databind,
             org.clusterarium.views;
 
-    uses org.clusterarium.app.console.CommandRunner;
-    uses org.clusterarium.app.console.WindowLauncher;
+    uses org.clusterarium.app.launch.CommandRunner;
+    uses org.clusterarium.app.launch.WindowLauncher;
 
-    provides org.clusterarium.app.console.CommandRunner with
-            org.clusterarium.app.console.PicocliRunner;
-    provides org.clusterarium.app.console.WindowLauncher with
+    provides org.clusterarium.app.launch.CommandRunner with
+            org.clusterarium.app.cli.PicocliRunner;
+    provides org.clusterarium.app.launch.WindowLauncher with
             org.clusterarium.app.window.FxLauncher;
 }

@@ -6,5 +6,5 @@ set "image=%~dp0.."
 set "thorough="
 if "%~1"=="keys" set "thorough=-XX:TieredStopAtLevel=4"
 if "%~1"=="migrate" set "thorough=-XX:TieredStopAtLevel=4"
-"%image%\runtime\bin\java.exe" "@%image%\app\java.options" "-XX:AOTCache=%image%\app\clusterarium.aot" %thorough% %CLUSTERARIUM_OPTS% --module org.clusterarium.app/org.clusterarium.app.console.Main %*
+"%image%\runtime\bin\java.exe" "@%image%\app\java.options" "-XX:AOTCache=%image%\app\clusterarium.aot" %thorough% %CLUSTERARIUM_OPTS% --module org.clusterarium.app/org.clusterarium.app.cli.Main %*
 exit /b %ERRORLEVEL%

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** What jpackage is told, for each system; pure, so that the other systems' options can be checked on this one. */
 final class JpackageOptions {
-    static final String MAIN = "org.clusterarium.app/org.clusterarium.app.console.Main";
+    static final String MAIN = "org.clusterarium.app/org.clusterarium.app.cli.Main";
     static final String VENDOR = "The Clusterarium project";
 
     private static final String DESCRIPTION = "See, operate and break Redis and Valkey clusters";

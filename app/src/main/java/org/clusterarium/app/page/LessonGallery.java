@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.scene.Focus;

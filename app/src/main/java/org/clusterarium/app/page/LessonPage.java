@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.clusterarium.app.storage.Json;
+import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.NodeReferences;
 import org.clusterarium.model.trace.ShardHistory;

@@ -3,7 +3,7 @@ package org.clusterarium.app.window;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 
 /** Asks the user for a file, on the window's thread. Empty when the user thought better of it. */
 interface FileDialogs {

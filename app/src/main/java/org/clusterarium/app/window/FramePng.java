@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import javax.imageio.ImageIO;
-import org.clusterarium.app.storage.AtomicFile;
+import org.clusterarium.app.engine.storage.AtomicFile;
 
 /** Writes pictures of the window. ImageIO of java.desktop is on the module path anyway (charts need it), so no encoder of our own. */
 public final class FramePng {

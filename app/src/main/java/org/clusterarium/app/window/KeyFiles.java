@@ -3,7 +3,7 @@ package org.clusterarium.app.window;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;

@@ -3,7 +3,7 @@ package org.clusterarium.app.window;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
-import org.clusterarium.app.servers.lab.LabSession;
+import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.views.shell.Page;
 import org.clusterarium.views.shell.WindowViewModel;

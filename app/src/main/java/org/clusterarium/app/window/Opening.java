@@ -2,7 +2,7 @@ package org.clusterarium.app.window;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.clusterarium.app.storage.Settings;
+import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.twin.Scenario;

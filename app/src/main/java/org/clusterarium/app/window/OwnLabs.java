@@ -13,13 +13,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.clusterarium.app.console.CommandRunner;
-import org.clusterarium.app.console.Environment;
-import org.clusterarium.app.console.FreePorts;
-import org.clusterarium.app.console.LabBorder;
-import org.clusterarium.app.servers.NodeSecret;
-import org.clusterarium.app.servers.OneShotClient;
-import org.clusterarium.app.servers.lab.LabSession;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.OneShotClient;
+import org.clusterarium.app.engine.monitor.lab.LabSession;
+import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.session.FreePorts;
+import org.clusterarium.app.engine.session.LabBorder;
+import org.clusterarium.app.launch.CommandRunner;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -215,7 +215,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         private final Servers servers;
         private final BiFunction<List<String>, Map<String, String>, String> commandLine;
 
-        /** Sends commands to a server, on one connection; as {@link org.clusterarium.app.servers.OneShotClient#send}. */
+        /** Sends commands to a server, on one connection; as {@link org.clusterarium.app.engine.connect.OneShotClient#send}. */
         @FunctionalInterface
         interface Servers {
             List<NodeReply> send(NodeAddress node, Optional<NodeSecret> login, List<NodeCommand> commands);

@@ -3,7 +3,7 @@ package org.clusterarium.app.window;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.image.Image;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.WindowViewModel;
 

@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.logs.LogFiles;
 import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.serverlog.LogReport;

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.storage.Json;
+import org.clusterarium.app.engine.storage.Json;
 
 /**
  * Measures one start of the window and writes what it found to a file: how the installer's figures are taken, and how its AOT cache is

@@ -2,7 +2,7 @@ package org.clusterarium.app.window;
 
 import java.nio.file.Files;
 import java.util.Optional;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.views.shell.WindowViewModel;
 
 /** Tables of the window as CSV files. */

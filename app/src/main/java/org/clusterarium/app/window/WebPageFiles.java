@@ -2,10 +2,10 @@ package org.clusterarium.app.window;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.engine.storage.AtomicFile;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.app.page.WebPage;
-import org.clusterarium.app.storage.AtomicFile;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Simulations;

@@ -10,7 +10,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;

@@ -18,7 +18,7 @@ import javafx.scene.paint.Color;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
-import org.clusterarium.app.console.FileKind;
+import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.recording.Recording;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.clusterarium.app.servers.lab.LabSession;
+import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.views.shell.Page;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.app.storage.Settings;
+import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.clusterarium.app.servers.lab.TwinMaker;
+import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.serverlog.LogGap;
 import org.clusterarium.model.topology.ClusterNode;

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.SlotSet;
  * One thing to do, or to wait for. Nodes are named by id; where they are stands in {@link Plan#nodes()}. Each step can be carried out again without harm:
  * after an interruption it is, unless the cluster shows that it was done.
  *
- * <p>A new kind of step is a record here, a class in {@code app.operation.step} with its rights and commands, a line in {@code Step.of}, its sentence in
+ * <p>A new kind of step is a record here, a class in {@code app.engine.operation.step} with its rights and commands, a line in {@code Step.of}, its sentence in
  * {@code Plan.properties}, and its line in {@code docs/json.md}. Files and JSON answers need nothing more.
  */
 public sealed interface PlanStep {

@@ -8,8 +8,8 @@ import java.io.PrintWriter;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
-import org.clusterarium.app.console.ClusterariumCommand;
-import org.clusterarium.app.console.Environment;
+import org.clusterarium.app.cli.ClusterariumCommand;
+import org.clusterarium.app.engine.session.Environment;
 
 /**
  * The program's command line in a process that waits for it: each line of its input is one command, with tabs between the words. What the command

@@ -64,7 +64,7 @@ class ArchitectureTest {
                 PackageRules.onlyUsedIn(
                         "io.netty..",
                         ROOT + "embeddednode.driver..",
-                        ROOT + "app.servers..",
+                        ROOT + "app.engine.connect..",
                         ROOT + "simulator.workload.."),
                 PackageRules.onlyUsedIn("javafx..", ROOT + "views..", ROOT + "app..", ROOT + "screenshots.."),
                 PackageRules.onlyUsedIn("com.fasterxml..", ROOT + "app.."),
@@ -75,7 +75,7 @@ class ArchitectureTest {
                         ROOT + "model.parse.",
                         ROOT + "model.observe.",
                         ROOT + "model.serverlog.LogReading",
-                        ROOT + "app.servers.remote.ConnectionTester",
+                        ROOT + "app.engine.monitor.remote.ConnectionTester",
                         ROOT + "model.plan.CreatePlanner",
                         ROOT + "screenshots."),
                 PackageRules.viewModelsWithoutToolkit(ROOT + "views.."),

@@ -2,6 +2,7 @@ package org.clusterarium.test.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -59,28 +60,28 @@ class JsonDocumentTest {
 
     /** Which class writes what a section tells. */
     private static final Map<String, String> WRITERS = Map.ofEntries(
-            Map.entry("No result", "console/Console"),
-            Map.entry("cluster info and cluster check", "console/CheckCommand"),
-            Map.entry("Health", "console/HealthReport"),
-            Map.entry("cluster call", "console/CallCommand"),
-            Map.entry("cluster slowlog, hotkeys, clients, config and latency", "console/TableReport"),
-            Map.entry("cluster key", "console/KeyCommand"),
-            Map.entry("cluster edit-key", "console/EditKeyCommand"),
-            Map.entry("cluster set-timeout", "console/SetTimeoutCommand"),
-            Map.entry("Plans", "console/PlanReport"),
-            Map.entry("Operations", "console/OperationReport"),
-            Map.entry("cluster resume without an operation", "console/RecoveryReport"),
-            Map.entry("sentinel info and sentinel check", "console/SentinelStatus"),
-            Map.entry("keys report", "keys/ReportDocument"),
-            Map.entry("incident list, incident show and notifications", "fleet/IncidentDocument"),
-            Map.entry("migrate", "console/MigrateJob"),
-            Map.entry("incident read", "console/ReadLogsCommand"),
-            Map.entry("lab run", "console/LabRunCommand"),
-            Map.entry("lab test", "console/LabTestReport"),
+            Map.entry("No result", "launch/Console"),
+            Map.entry("cluster info and cluster check", "cli/cluster/CheckCommand"),
+            Map.entry("Health", "cli/base/HealthReport"),
+            Map.entry("cluster call", "cli/cluster/CallCommand"),
+            Map.entry("cluster slowlog, hotkeys, clients, config and latency", "cli/base/TableReport"),
+            Map.entry("cluster key", "cli/keys/KeyCommand"),
+            Map.entry("cluster edit-key", "cli/keys/EditKeyCommand"),
+            Map.entry("cluster set-timeout", "cli/cluster/SetTimeoutCommand"),
+            Map.entry("Plans", "cli/operation/PlanReport"),
+            Map.entry("Operations", "cli/operation/OperationReport"),
+            Map.entry("cluster resume without an operation", "cli/operation/RecoveryReport"),
+            Map.entry("sentinel info and sentinel check", "cli/sentinel/SentinelStatus"),
+            Map.entry("keys report", "engine/keys/ReportDocument"),
+            Map.entry("incident list, incident show and notifications", "collector/IncidentDocument"),
+            Map.entry("migrate", "cli/migrate/MigrateJob"),
+            Map.entry("incident read", "cli/incident/ReadLogsCommand"),
+            Map.entry("lab run", "cli/lab/LabRunCommand"),
+            Map.entry("lab test", "cli/lab/LabTestReport"),
             Map.entry("lab demo", "window/DemoJob"),
-            Map.entry("sim run", "console/SimRunCommand"),
-            Map.entry("sim forecast", "console/ForecastCommand"),
-            Map.entry("sim replay", "console/SimulationCommand"));
+            Map.entry("sim run", "cli/sim/SimRunCommand"),
+            Map.entry("sim forecast", "cli/sim/ForecastCommand"),
+            Map.entry("sim replay", "cli/sim/SimulationCommand"));
 
     private static final Pattern DOCUMENT_RECORD = Pattern.compile("record \\w*Document\\(");
     /** Records that are written as one text. */
@@ -103,8 +104,8 @@ class JsonDocumentTest {
     void everyWriterHasItsSection() throws IOException {
         List<String> writers = SourceRules.javaFiles(ROOT.resolve(SOURCES)).stream()
                 .filter(file -> DOCUMENT_RECORD.matcher(read(file)).find())
-                .map(file -> file.getParent().getFileName() + "/"
-                        + file.getFileName().toString().replace(".java", ""))
+                .map(file -> ROOT.resolve(SOURCES).relativize(file).toString())
+                .map(name -> name.replace(File.separatorChar, '/').replace(".java", ""))
                 .toList();
 
         assertThat(writers).containsExactlyInAnyOrderElementsOf(WRITERS.values());
@@ -168,8 +169,8 @@ class JsonDocumentTest {
                         .getNestMembers())
                 .filter(type -> type.isRecord() && type.getName().endsWith("Document"))
                 .forEach(type -> addFields(type, fields));
-        if (writer.equals("console/CheckCommand")) {
-            Stream.of(Class.forName("org.clusterarium.app.console.HealthReport$SlotDetails")
+        if (writer.equals("cli/cluster/CheckCommand")) {
+            Stream.of(Class.forName("org.clusterarium.app.cli.base.HealthReport$SlotDetails")
                             .getPermittedSubclasses())
                     .forEach(type -> addFields(type, fields));
         }

@@ -20,7 +20,7 @@ import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.util.Subscription;
-import org.clusterarium.app.history.HistoryStore;
+import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;

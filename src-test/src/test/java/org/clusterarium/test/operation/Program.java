@@ -68,8 +68,8 @@ public final class Program {
     }
 
     private static List<String> command(String... arguments) {
-        List<String> command = java(
-                ARCHIVE, "-p", libraries().toString(), "-m", "org.clusterarium.app/org.clusterarium.app.console.Main");
+        List<String> command =
+                java(ARCHIVE, "-p", libraries().toString(), "-m", "org.clusterarium.app/org.clusterarium.app.cli.Main");
         command.addAll(List.of(arguments));
         return command;
     }

@@ -15,7 +15,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
-import org.clusterarium.app.fleet.FleetWatch;
+import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.watch.Deployment;

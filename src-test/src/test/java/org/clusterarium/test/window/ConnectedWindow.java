@@ -21,7 +21,7 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
-import org.clusterarium.app.fleet.FleetWatch;
+import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.window.RemoteConnections;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;

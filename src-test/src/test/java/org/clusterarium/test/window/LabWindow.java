@@ -10,7 +10,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.image.WritableImage;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
-import org.clusterarium.app.servers.lab.LabSession;
+import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;

@@ -1,0 +1,134 @@
+package org.clusterarium.app.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.MessageFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.cli.base.Terminal;
+import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.storage.Json;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.app.launch.WindowLauncher;
+
+/** Where the program starts: without an argument the window, otherwise the command line. */
+public final class Main {
+    /**
+     * Commands that leave nothing to tidy up when they have returned. System.exit would look through all libraries for a logger, which takes them a sixth of
+     * their time.
+     */
+    private static final Set<String> BRIEF = Set.of("cluster", "sentinel", "keys");
+
+    /** In the words of Unix, and of an English Windows. */
+    private static final Set<String> BROKEN_PIPE =
+            Set.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
+
+    private Main() {}
+
+    public static void main(String[] words) {
+        String[] arguments = inOrder(words);
+        boolean isBrief = arguments.length > 0 && BRIEF.contains(arguments[0]);
+        boolean json = List.of(arguments).contains("--json");
+        if (isBrief) {
+            WarmUp.start(json);
+        }
+        Environment environment = new Environment(System.getProperties(), System.getenv(), System.in);
+        PrintWriter out = Terminal.writer(System.out, json);
+        PrintWriter err = Terminal.writer(System.err, false);
+        // a plain start does not need to load picocli
+        int status = arguments.length == 0
+                ? WindowLauncher.load().open(environment, new Console(out, err, false), Optional.empty())
+                : ClusterariumCommand.commandLine(environment, arguments)
+                        .setOut(out)
+                        .setErr(err)
+                        .execute(arguments);
+        int exitCode = written(status, System.out, System.err);
+        if (isBrief && !isEnding()) {
+            Runtime.getRuntime().halt(exitCode);
+        }
+        System.exit(exitCode);
+    }
+
+    /** Whether a signal already ends the process. Then its hooks are at work, and it has an exit code of its own. */
+    private static boolean isEnding() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException ending) {
+            return true;
+        }
+    }
+
+    /** The exit status: a result that did not get through, to a full disk for example, is none. */
+    static int written(int status, PrintStream out, PrintStream err) {
+        if (!out.checkError() || isReaderGone()) {
+            return status;
+        }
+        err.println("clusterarium: The output could not be written, or not all of it.");
+        return Math.max(status, 1);
+    }
+
+    /** Whether the next program of a pipe has read enough, as {@code head -1} does: that is no mistake. */
+    private static boolean isReaderGone() {
+        // closing it would close the output of the process
+        @SuppressWarnings("resource")
+        FileOutputStream output = new FileOutputStream(FileDescriptor.out);
+        try {
+            output.write('\n');
+            return false;
+        } catch (IOException e) {
+            return BROKEN_PIPE.contains(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** {@code --json} may also stand in front of the command that it is meant for. */
+    private static String[] inOrder(String[] words) {
+        if (words.length < 2 || !words[0].equals("--json")) {
+            return words;
+        }
+        List<String> ordered = new ArrayList<>(List.of(words));
+        ordered.add(ordered.removeFirst());
+        return ordered.toArray(String[]::new);
+    }
+
+    /**
+     * Starts the parts of the JDK that every short command needs: virtual threads, sockets, files and number formats. A second processor does this while the
+     * first one reads the command line. With {@code --json} it also loads Jackson. Nothing is sent, and no class of a command is touched, so the two threads cannot block each other.
+     */
+    static final class WarmUp {
+        private WarmUp() {}
+
+        static void start(boolean json) {
+            Thread.ofPlatform().daemon().start(() -> {
+                Thread.startVirtualThread(WarmUp::run);
+                if (json) {
+                    Json.warmUp();
+                }
+            });
+        }
+
+        private static void run() {
+            try (Socket socket = new Socket()) {
+                socket.setTcpNoDelay(true);
+                String host = InetAddress.getByName("127.0.0.1").getHostAddress();
+                ProxySelector.getDefault().select(URI.create("socket://" + host + ":1"));
+                Files.getLastModifiedTime(Path.of("."));
+                new MessageFormat("{0} {0,choice,0#a|1<b}", Locale.ENGLISH).format(new Object[] {1.5});
+            } catch (IOException e) {
+                // the command will meet the same problem, and tell it
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package org.clusterarium.app.cli.base;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.NodeId;
+
+/** Names the option of {@code cluster fix} that lets a repair give something up. */
+public final class FixHints {
+    /** Comes first: nothing is lost by it. */
+    private static final String ELSEWHERE =
+            "If it runs at another address now, name that address too: cluster fix HOST:PORT OTHER-HOST:PORT. ";
+
+    private static final String TAKE_OVER =
+            ELSEWHERE + "If it is dead, cluster fix --takeover promotes a replica in its place";
+    private static final String GIVE_UP = ELSEWHERE
+            + "Only if its data is gone for good, cluster fix --with-unreachable-masters gives the slots to others,"
+            + " without their keys";
+    private static final String EMPTY =
+            "If you have the data files of the master, start it with them. Otherwise cluster fix --takeover promotes the empty replica";
+    private static final String FORGET = "cluster fix --forget-failed removes failed nodes that own no slots";
+
+    private static final String KEYS =
+            "cluster fix deletes those that the owner has with the same value; with --bring-back-keys it brings those there"
+                    + " that the owner lacks; with --delete-differing-copies it deletes those that have another value there";
+
+    private static final String FOLLOW =
+            "cluster replicate NEW OLD OLD --master-id NEW lets the old master follow, with the address of each";
+
+    private FixHints() {}
+
+    /** @param all what was found besides */
+    public static Optional<String> of(Finding finding, List<Finding> all) {
+        return switch (finding) {
+            case Finding.NoMajority f -> Optional.of(TAKE_OVER);
+            case Finding.SlotsOfFailedOwner f -> Optional.of(hasNoReplica(f.owner(), all) ? GIVE_UP : TAKE_OVER);
+            case Finding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
+            case Finding.NodeFailed f -> Optional.of(FORGET);
+            case Finding.StrayKeys f -> Optional.of(KEYS);
+            case Finding.SplitMasters f -> Optional.of(FOLLOW);
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean hasNoReplica(NodeId master, List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(finding -> finding instanceof Finding.MasterWithoutReplica alone
+                        && alone.master().equals(master));
+    }
+
+    public static Optional<String> of(PlanObstacle left) {
+        return switch (left) {
+            case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
+            case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);
+            case HEIR_EMPTIED -> Optional.of(EMPTY);
+            case MEMBER_FAILED -> Optional.of(FORGET);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,210 @@
+package org.clusterarium.app.cli.base;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.WireNames;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.FindingWords;
+import org.clusterarium.views.words.TroubleWords;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The answer of {@code cluster check} and {@code sentinel check}: findings, the worst first, with what helps, then the state. */
+public final class HealthReport {
+    /** Exit code of a check that failed itself: the state is unknown. */
+    public static final int UNKNOWN = 3;
+
+    private static final Map<HealthState, Integer> EXIT_CODES = Map.of(
+            HealthState.HEALTHY, 0,
+            HealthState.MAINTENANCE, 0,
+            HealthState.OUTAGE, 1,
+            HealthState.UNKNOWN, UNKNOWN,
+            HealthState.AT_RISK, 4);
+
+    private final Health health;
+    private final List<Trouble> troubles;
+    private final FindingWords words;
+    private List<Finding> earlier = List.of();
+
+    /** @param troubles of servers that did not answer */
+    private HealthReport(Health health, List<Trouble> troubles, FindingWords words) {
+        this.health = health;
+        this.troubles = troubles;
+        this.words = words;
+    }
+
+    /**
+     * @param servers by which the addresses of servers that are down are known
+     * @param routes where they are reached, as the troubles name them
+     * @param allowance what the user has accepted
+     */
+    public static HealthReport of(
+            List<Finding> findings,
+            List<Trouble> troubles,
+            ClusterTopology servers,
+            AddressMap routes,
+            Allowance allowance,
+            FindingWords words) {
+        Set<NodeId> down =
+                findings.stream().flatMap(finding -> finding.down().stream()).collect(Collectors.toSet());
+        Set<String> places = servers.nodes().stream()
+                .filter(node -> down.contains(node.id()))
+                .map(node -> routes.reachable(node.id(), node.address()).hostAndPort())
+                .collect(Collectors.toSet());
+        List<Trouble> untold = troubles.stream()
+                .filter(trouble -> !down.contains(AddressId.of(routes.announced(trouble.node())))
+                        && !places.contains(trouble.node().hostAndPort()))
+                .toList();
+        Health.Circumstances circumstances = Health.Circumstances.of(allowance, WallClock.micros(), !untold.isEmpty());
+        return new HealthReport(Health.of(findings, circumstances), untold, words);
+    }
+
+    /** Adds the findings of an earlier survey: only what has got better since may be left to itself. */
+    public HealthReport after(List<Finding> found) {
+        earlier = List.copyOf(found);
+        return this;
+    }
+
+    public int exitCode() {
+        return EXIT_CODES.getOrDefault(health.state(), 1);
+    }
+
+    /**
+     * Prints the most serious finding first and the state last: both ends of a long output are seen.
+     *
+     * @param details prints what the deployment is like
+     * @param healthy what to print for a deployment in which all is well
+     */
+    public void print(Console console, Runnable details, String healthy) {
+        Map<Boolean, List<Finding>> byOutage = health.findings().stream()
+                .collect(Collectors.partitioningBy(finding -> finding.state() == HealthState.OUTAGE));
+        Set<String> told = new HashSet<>();
+        print(console, byOutage.getOrDefault(true, List.of()), told);
+        troubles.forEach(trouble -> console.println("[ERR] " + new TroubleWords(Locale.ENGLISH).whole(trouble)));
+        print(console, byOutage.getOrDefault(false, List.of()), told);
+        words.together(health.accepted()).values().forEach(what -> console.println("[NOTE] Accepted: " + what + "."));
+        if (canBeFixed()) {
+            console.println("cluster fix --dry-run shows a plan that repairs this.");
+        }
+        details.run();
+        console.println(
+                health.state() == HealthState.HEALTHY
+                        ? "[OK] " + healthy
+                        : mark(health.state()) + words.state(health.state()));
+    }
+
+    private boolean canBeFixed() {
+        return health.findings().stream().anyMatch(finding -> finding.remedy() == Finding.Remedy.FIX);
+    }
+
+    /** @param told advice that was printed; grows */
+    private void print(Console console, List<Finding> findings, Set<String> told) {
+        words.together(findings).forEach((alike, what) -> {
+            Finding finding = alike.get(0);
+            console.println(mark(finding.state()) + what + ".");
+            // what follows from a damage does not pass before that is repaired
+            boolean isTold =
+                    finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
+            String help = words.help(finding, Progress.isImproving(finding, earlier))
+                    + FixHints.of(finding, health.findings())
+                            .map(hint -> " (" + hint + ".)")
+                            .orElse("");
+            if (!isTold && told.add(help)) {
+                console.println("  " + help);
+            }
+        });
+    }
+
+    private static String mark(HealthState state) {
+        return switch (state) {
+            case OUTAGE -> "[ERR] ";
+            case UNKNOWN, AT_RISK -> "[WARNING] ";
+            case MAINTENANCE, HEALTHY -> "[NOTE] ";
+        };
+    }
+
+    /** @param slots what a finding says about slots */
+    public Document document(Function<Finding, SlotDetails> slots) {
+        return new Document(
+                exitCode() == 0,
+                health.state(),
+                Stream.concat(health.findings().stream(), health.accepted().stream())
+                        .map(finding -> new FindingEntry(
+                                finding.severity(),
+                                finding.state(),
+                                health.accepted().contains(finding),
+                                WireNames.of(finding),
+                                words.what(finding),
+                                slots.apply(finding)))
+                        .toList(),
+                troubles.stream()
+                        .map(trouble -> new Unreached(trouble.node(), trouble.kind(), trouble.detail()))
+                        .toList());
+    }
+
+    public record Document(boolean ok, HealthState state, List<FindingEntry> findings, List<Unreached> troubles) {}
+
+    record FindingEntry(
+            Finding.Severity severity,
+            HealthState state,
+            boolean accepted,
+            String kind,
+            String text,
+            @JsonUnwrapped SlotDetails details) {}
+
+    record Unreached(NodeAddress node, TroubleKind kind, String detail) {}
+
+    /** The slots that a finding is about. */
+    public sealed interface SlotDetails {}
+
+    public record OpenSlotDetails(String node, int slot, String direction, NodeId peer) implements SlotDetails {}
+
+    public record SlotSetDetails(Optional<SlotSet> slots) implements SlotDetails {}
+
+    /** Risks that a check shall not count. */
+    public static final class AcceptedRisks {
+        @Option(
+                names = "--accept",
+                paramLabel = "KIND",
+                converter = KindOfFinding.class,
+                description = {
+                    "Ignore this risk, such as MasterWithoutReplica. Can be repeated.",
+                    "--json shows the kind of each finding. You cannot ignore an outage."
+                })
+        public Set<String> kinds = new LinkedHashSet<>();
+
+        static final class KindOfFinding implements ITypeConverter<String> {
+            @Override
+            public String convert(String name) {
+                if (!WireNames.kinds(Finding.class).containsKey(name)) {
+                    throw new TypeConversionException("'" + name + "' is no kind of finding; --json names them");
+                }
+                return name;
+            }
+        }
+    }
+}

@@ -1,0 +1,320 @@
+package org.clusterarium.app.cli.base;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionFactory;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
+import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Base of the commands that connect to a deployment. The options have the names that redis-cli gives them. */
+public abstract class ServerCommand extends BaseCommand {
+    static final String NO_PASSWORDS =
+            "Do not pass passwords as arguments, because process lists show them: use REDISCLI_AUTH, --askpass or --pass-file.";
+
+    @Option(
+            names = "-h",
+            paramLabel = "HOST",
+            description = "Host name or address of a server (default 127.0.0.1 if you give -p).")
+    private @Nullable String host;
+
+    @Option(names = "-p", paramLabel = "PORT", description = "Port of the server (default 6379 if you give -h).")
+    private @Nullable Integer port;
+
+    @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "User name on the servers.")
+    private String user = "";
+
+    @Option(names = "--askpass", description = "Ask for the password at the terminal.")
+    private boolean ask;
+
+    @Option(names = "--pass-file", paramLabel = "FILE", description = "File with the password in its first line.")
+    private Optional<Path> passwordFile = Optional.empty();
+
+    @Option(
+            names = "--sentinel-user",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "User name on the Sentinels.")
+    private String sentinelUser = "";
+
+    @Option(
+            names = "--sentinel-pass-file",
+            paramLabel = "FILE",
+            description = "File with the password of the Sentinels. Or set CLUSTERARIUM_SENTINEL_AUTH.")
+    private Optional<Path> sentinelPasswordFile = Optional.empty();
+
+    @Option(
+            names = {"-a", "--pass"},
+            hidden = true,
+            arity = "0..1",
+            fallbackValue = "",
+            description = "Refused: process lists show it.")
+    private @Nullable String refused;
+
+    @Option(names = "--tls", description = "Use TLS.")
+    private boolean tls;
+
+    @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "", description = "Certificate authority to trust.")
+    private String caFile = "";
+
+    @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", description = "Client certificate.")
+    private String certificateFile = "";
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            defaultValue = "",
+            description = "Private key of the client certificate.")
+    private String keyFile = "";
+
+    @Option(
+            names = "--sni",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description =
+                    "Server name (SNI) that must be in the certificates. Needed if members announce IP addresses that are not in them.")
+    private String serverName = "";
+
+    @Option(
+            names = "--tls-skip-name-check",
+            description = "Accept every name in certificates that the authority of --cacert signed.")
+    private boolean skipsNameCheck;
+
+    @Option(names = "--insecure", description = "Trust any certificate.")
+    private boolean insecure;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "USER@HOST[:PORT]",
+            defaultValue = "",
+            description = "Connect through this SSH server. It must be in known_hosts.")
+    private String ssh = "";
+
+    @Option(names = "--ssh-key", paramLabel = "FILE", defaultValue = "", description = "Private key for --ssh.")
+    private String sshKey = "";
+
+    @Option(
+            names = "--address-map",
+            paramLabel = "ANNOUNCED=REACHABLE",
+            description = {
+                "Use another address for a node (containers, NAT). Can be repeated.",
+                "The program finds published ports by itself."
+            })
+    private List<String> addresses = new ArrayList<>();
+
+    /** {@code -h} is the host here. */
+    @SuppressWarnings("UnusedVariable") // picocli acts on it
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    private boolean help;
+
+    @Option(names = "--connection", paramLabel = "NAME", description = "Use a connection that was saved in the window.")
+    private @Nullable String saved;
+
+    private final List<Connection> connections = new ArrayList<>();
+
+    /** Connects read-only to one deployment. */
+    protected final Connection observe(List<String> seeds) throws IOException {
+        return connect(request(seeds), ConnectionMode.OBSERVE, "");
+    }
+
+    /**
+     * Connects to one deployment.
+     *
+     * @param confirmation typed name of the connection, empty for none
+     */
+    protected final Connection connect(ConnectionRequest request, ConnectionMode mode, String confirmation)
+            throws IOException {
+        GatewayLimits limits = mode == ConnectionMode.OPERATE ? GatewayLimits.OPERATION : GatewayLimits.REMOTE;
+        Connection connection = connect(request, new ConnectionFactory.Options(mode, limits, confirmation, true));
+        connection.requireOneCluster();
+        return connection;
+    }
+
+    /** Connects to servers that may belong to several clusters. All connections end with the command. */
+    public final Connection connect(ConnectionRequest request, ConnectionFactory.Options options) throws IOException {
+        return keep(new ConnectionFactory(environment, console::complain, request).open(options));
+    }
+
+    protected final Connection keep(Connection connection) {
+        connections.add(connection);
+        return connection;
+    }
+
+    @Override
+    protected int fail(Throwable failure) {
+        String why = Console.explain(failure);
+        for (Connection connection : connections) {
+            why = connection.withAddresses(why);
+        }
+        return console.failed(why);
+    }
+
+    @Override
+    protected final void close() {
+        while (!connections.isEmpty()) {
+            connections.removeLast().gateway().close();
+        }
+    }
+
+    /** Whether an option says how to reach the servers. */
+    public static boolean isOneOf(OptionSpec option) {
+        return option.userObject() instanceof Field field
+                && field.getDeclaringClass() == ServerCommand.class
+                && !option.usageHelp();
+    }
+
+    /** Empty if neither a node nor a saved connection is named. */
+    protected final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
+        return texts.isEmpty() && !isNamed() ? Optional.empty() : Optional.of(request(texts));
+    }
+
+    /**
+     * The connection that the options describe.
+     *
+     * @param texts further addresses or URIs
+     * @throws ParameterException if no node is named, or one cannot be read
+     */
+    protected final ConnectionRequest request(List<String> texts) {
+        return checked(() -> parse(texts));
+    }
+
+    private ConnectionRequest parse(List<String> texts) {
+        // name:password@host, without the redis:// that would make it an address
+        boolean hasLogin = texts.stream().anyMatch(text -> text.contains("@") && !text.contains("://"));
+        if (refused != null || hasLogin) {
+            throw bad(NO_PASSWORDS);
+        }
+        SeedText.Parsed parsed = SeedText.parse(String.join(" ", texts));
+        if (parsed.password().isPresent()) {
+            throw bad(NO_PASSWORDS);
+        }
+        List<NodeAddress> seeds = new ArrayList<>(parsed.seeds());
+        if (host != null || port != null) {
+            seeds.addAll(SeedText.parse(
+                            (host == null ? "127.0.0.1" : host) + ":" + (port == null ? SeedText.DEFAULT_PORT : port))
+                    .seeds());
+        }
+        if (seeds.isEmpty() && saved == null) {
+            throw bad("Name a node of the deployment (host:port, a redis:// URI, -h and -p) or --connection.");
+        }
+        ConnectionSettings settings = new ConnectionSettings(
+                saved == null ? seeds.get(0).hostAndPort() : saved,
+                ConnectionLabel.NONE,
+                seeds,
+                user.isEmpty() ? parsed.user() : user,
+                tls(parsed.encrypted()),
+                ssh.isEmpty() ? SshSettings.NONE : ssh("--ssh", ssh),
+                map(),
+                List.of());
+        return new ConnectionRequest(
+                Optional.ofNullable(saved),
+                settings,
+                seeds,
+                passwordFile,
+                ask,
+                Optional.empty(),
+                new ConnectionRequest.SentinelLogin(sentinelUser, sentinelPasswordFile));
+    }
+
+    /** Whether a node or a saved connection is named by an option. */
+    protected final boolean isNamed() {
+        return host != null || port != null || saved != null;
+    }
+
+    /** @throws ParameterException unless the text is one address */
+    protected final NodeAddress address(String text) {
+        List<NodeAddress> addresses = checked(() -> SeedText.parse(text).seeds());
+        if (addresses.size() != 1) {
+            throw bad("One address is needed, as HOST:PORT: " + text);
+        }
+        return addresses.get(0);
+    }
+
+    /** The server to ask first where the last word names a node: an address that stands alone is asked itself. */
+    protected final List<String> besidesNode(List<String> words) {
+        boolean isAlone = words.size() == 1 && !isNamed() && words.get(0).contains(":");
+        return isAlone ? words : beforeLast(words);
+    }
+
+    /** All words but the last. */
+    protected static List<String> beforeLast(List<String> words) {
+        return words.subList(0, words.size() - 1);
+    }
+
+    private TlsSettings tls(boolean encrypted) {
+        if (skipsNameCheck && caFile.isEmpty()) {
+            throw bad("--tls-skip-name-check needs --cacert: public authorities sign certificates for every web site.");
+        }
+        Verification verification =
+                insecure ? Verification.NOTHING : skipsNameCheck ? Verification.CHAIN : Verification.FULL;
+        return new TlsSettings(tls || encrypted, caFile, certificateFile, keyFile, serverName, verification);
+    }
+
+    /**
+     * An SSH server.
+     *
+     * @param where it was typed
+     * @param login with the user
+     */
+    protected final SshSettings ssh(String where, String login) {
+        int at = login.lastIndexOf('@');
+        if (at < 1) {
+            throw bad(where + " needs USER@HOST: " + login);
+        }
+        boolean hasPort = login.indexOf(':', at) >= 0;
+        NodeAddress server = SeedText.parse(login.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
+                .seeds()
+                .get(0);
+        return new SshSettings(server.host(), server.port(), login.substring(0, at), sshKey, "");
+    }
+
+    private AddressMap map() {
+        List<AddressMap.Entry> entries = new ArrayList<>();
+        for (String pair : addresses) {
+            List<NodeAddress> both = SeedText.parse(pair.replace('=', ' ')).seeds();
+            if (both.size() != 2) {
+                throw bad("--address-map needs ANNOUNCED=REACHABLE: " + pair);
+            }
+            entries.add(new AddressMap.Entry(Optional.empty(), both.get(0), both.get(1)));
+        }
+        return new AddressMap(entries);
+    }
+
+    /** Nodes of the deployment, for commands that take no other words. */
+    public static final class Seeds {
+        @Parameters(
+                paramLabel = "HOST:PORT",
+                arity = "0..*",
+                description = "Nodes of the deployment, or redis:// URIs. One is enough.")
+        public List<String> all = new ArrayList<>();
+    }
+
+    /** The typed name without which production is not changed. */
+    public static final class Confirmation {
+        @Option(
+                names = "--confirm",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "Name of the saved connection. Needed for changes if it is labelled PROD.")
+        public String name = "";
+    }
+}

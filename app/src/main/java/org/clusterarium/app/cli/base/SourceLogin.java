@@ -1,0 +1,46 @@
+package org.clusterarium.app.cli.base;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The login at the server that an import or a migration takes its keys from. */
+public final class SourceLogin {
+    @Option(
+            names = {"--from-user", "--cluster-from-user"},
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "User name on the other server.")
+    private String user = "";
+
+    @Option(
+            names = {"--from-askpass", "--cluster-from-askpass"},
+            description = "Ask for the password of the other server. Or set CLUSTERARIUM_FROM_AUTH.")
+    private boolean ask;
+
+    @Option(
+            names = "--from-pass-file",
+            paramLabel = "FILE",
+            description = "File with the password of the other server.")
+    private Optional<Path> passwordFile = Optional.empty();
+
+    @Option(names = "--cluster-from-pass", hidden = true, arity = "0..1", fallbackValue = "")
+    private @Nullable String refused;
+
+    /**
+     * The server with this login.
+     *
+     * @param address empty if only the plan tells
+     * @throws CommandLine.ParameterException if a password is an argument
+     */
+    public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
+        if (refused != null) {
+            throw command.bad(ServerCommand.NO_PASSWORDS);
+        }
+        return new ConnectionRequest.OtherServer(address, user, passwordFile, ask);
+    }
+}

@@ -1,0 +1,123 @@
+package org.clusterarium.app.cli.cluster;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.List;
+import org.clusterarium.app.cli.base.Counted;
+import org.clusterarium.app.cli.operation.OperationCommand;
+import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.backup.BackupScan;
+import org.clusterarium.app.engine.operation.backup.NodeReaders;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.model.plan.BackupPlanner;
+import org.clusterarium.model.plan.ImportPlanner;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.RestorePlanner;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that write a backup and restore it. */
+public final class BackupCommands {
+    private BackupCommands() {}
+
+    /** {@code cluster backup}. */
+    @Command(
+            name = "backup",
+            description = "Saves the data of every shard as an RDB file, and a description of the nodes.")
+    public static final class Backup extends OperationCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] FOLDER",
+                arity = "1..*",
+                description = "A node of the cluster, then the folder for the files.")
+        private List<String> words = List.of();
+
+        @Option(
+                names = "--from-replicas",
+                description = "Read from replicas that are in sync, so that masters need not fork.")
+        private boolean fromReplicas;
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(beforeLast(words));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            return cluster.with(BackupPlanner.plan(cluster.picture(), fromReplicas));
+        }
+
+        /** A backup changes nothing. */
+        @Override
+        protected boolean isConfirmed() {
+            return true;
+        }
+
+        /** Makes the folder before the first step: a backup that cannot begin shall leave nothing to resume. */
+        @Override
+        protected OperationContext prepare(Connection connection) throws IOException {
+            Path folder = Path.of(words.getLast());
+            try {
+                OwnerOnly.folder(folder);
+                return connection.context(folder);
+            } catch (IOException e) {
+                throw new IOException("The folder " + folder + " cannot be made: " + reason(e), e);
+            }
+        }
+
+        private static String reason(IOException refused) {
+            return switch (refused) {
+                case FileAlreadyExistsException there -> "a file has this name.";
+                case AccessDeniedException denied -> "this user may not write there.";
+                case FileSystemException other when other.getReason() != null -> other.getReason() + ".";
+                default -> "the system does not allow it.";
+            };
+        }
+    }
+
+    /** {@code cluster restore}. */
+    @Command(
+            name = "restore",
+            description = {
+                "Restores a backup into an empty cluster of any size. It shows the plan first.",
+                "Ctrl-C stops it. 'cluster resume' then continues."
+            })
+    public static final class Restore extends OperationCommand {
+        @Parameters(
+                paramLabel = "FOLDER [HOST:PORT]",
+                arity = "1..*",
+                description = "The folder that 'cluster backup' has written, then a node of the cluster.")
+        private List<String> words = List.of();
+
+        @Option(names = "--skip-modules", description = "Leave out all keys of modules.")
+        private boolean skipModules;
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(words.subList(1, words.size()));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) throws IOException {
+            BackupScan.Result found = BackupScan.of(Path.of(words.getFirst()));
+            int databases = ImportPlanner.databases(cluster.survey().observation());
+            RestorePlanner.RestoreFacts facts = NodeReaders.ask(
+                    cluster.connection().gateway().forPolling(),
+                    cluster.picture().topology(),
+                    found.content());
+            Plan plan = RestorePlanner.plan(cluster.picture(), facts, databases, skipModules);
+            return cluster.with(
+                    plan,
+                    found.expired() > 0
+                            ? List.of(Counted.of(found.expired(), "key")
+                                    + " expired since the backup was made. Expired keys are left out")
+                            : List.of());
+        }
+    }
+}

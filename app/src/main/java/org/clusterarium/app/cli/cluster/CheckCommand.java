@@ -1,0 +1,272 @@
+package org.clusterarium.app.cli.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.app.cli.base.Counted;
+import org.clusterarium.app.cli.base.HealthReport;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.SettledCheck;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.StoredFacts;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.views.words.FindingWords;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code cluster check}. */
+@Command(
+        name = "check",
+        description = {
+            "Checks whether clients can read and write every key, now and after the next failure.",
+            "Exit codes: 0 healthy, 1 outage, 3 a server did not answer, 4 at risk."
+        })
+public final class CheckCommand extends ServerCommand {
+    @Mixin
+    private final Seeds seeds = new Seeds();
+
+    @Option(names = "--deep", description = "Also check settings, and look for keys on the wrong nodes.")
+    private boolean deep;
+
+    @Mixin
+    private final HealthReport.AcceptedRisks accepted = new HealthReport.AcceptedRisks();
+
+    @Override
+    protected int run() throws IOException {
+        ConnectionRequest request = request(seeds.all);
+        Connection connection = connect(request, ConnectionMode.OBSERVE, "");
+        List<String> missing = List.of();
+        if (connection.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
+            StoredFactsReader.AbsentReplicas absent = connection
+                    .storedFacts(environment.knownServers())
+                    .absentReplicas(
+                            connection.addresses(), !connection.sentinels().isEmpty());
+            connection = absent.cutOff().isEmpty() ? connection : connection.with(absent.cutOff());
+            missing = absent.silent();
+        }
+        SettledCheck check = SettledCheck.ofServers(connection);
+        HealthEvidence evidence = check.evidence()
+                .with(new StoredFacts(
+                        StoredFactsReader.openJournals(environment.journals(console::complain), connection.topology()),
+                        missing));
+        return tell(check, evidence, environment.settings(request).allowance().with(accepted.kinds));
+    }
+
+    @Override
+    protected int fail(Throwable failure) {
+        super.fail(failure);
+        return HealthReport.UNKNOWN;
+    }
+
+    private int tell(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
+        Connection connection = check.connection();
+        NodeList nodes = new NodeList(connection);
+        ClusterTopology topology = nodes.topology;
+        List<Trouble> troubles = new ArrayList<>(connection.troubles());
+        if (deep) {
+            ClusterSurvey counted = connection.survey(Set.of(Measure.KEYS));
+            evidence.deepened(counted);
+            counted.holdings()
+                    .silent()
+                    .flatMap(topology::node)
+                    .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
+        }
+        FindingWords words =
+                FindingWords.ofAddresses(topology, connection.sentinels().addresses(), Locale.ENGLISH);
+        HealthReport report = HealthReport.of(
+                        HealthRules.findings(evidence),
+                        troubles,
+                        topology,
+                        connection.gateway().routes(),
+                        allowance,
+                        words)
+                .after(check.firstFindings());
+        console.tell(
+                () -> nodes.document(report.document(finding -> slots(finding, topology))),
+                () -> report.print(console, () -> nodes.print(console), healthy(connection, topology)));
+        return report.exitCode();
+    }
+
+    private static String healthy(Connection connection, ClusterTopology topology) {
+        if (!topology.has(Capability.SLOTS)) {
+            // a master forgets a replica with its link
+            return "All servers that were found answer, and all replicas are linked to their masters.";
+        }
+        return (Membership.of(connection.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
+                + " slots covered.";
+    }
+
+    private static HealthReport.SlotDetails slots(Finding finding, ClusterTopology topology) {
+        if (finding instanceof Finding.OfOpenSlot open) {
+            return new HealthReport.OpenSlotDetails(
+                    topology.node(open.node())
+                            .map(known -> known.address().hostAndPort())
+                            .orElse(open.node().value()),
+                    open.slot().slot(),
+                    open.slot().direction().name().toLowerCase(Locale.ROOT),
+                    open.slot().peer());
+        }
+        return new HealthReport.SlotSetDetails(Optional.of(finding.slots()).filter(slots -> !slots.isEmpty()));
+    }
+
+    /** {@code cluster info}. */
+    @Command(name = "info", description = "Lists masters and replicas with their slots and keys.")
+    public static final class Info extends ServerCommand {
+        @Mixin
+        private final Seeds seeds = new Seeds();
+
+        @Override
+        protected int run() throws IOException {
+            NodeList nodes = new NodeList(observe(seeds.all));
+            console.tell(() -> nodes.document(null), () -> nodes.print(console));
+            return 0;
+        }
+    }
+
+    record Document(
+            Shape shape, List<Node> nodes, @JsonUnwrapped HealthReport.@Nullable Document health) {}
+
+    record Node(
+            NodeId id,
+            NodeAddress address,
+            String role,
+            int slots,
+            @JsonInclude OptionalLong keys,
+            boolean answers,
+            Optional<NodeId> master,
+            Optional<String> version) {}
+
+    /** The nodes with their slots and keys, in the words of redis-cli where it has them. */
+    private static final class NodeList {
+        private final Connection connection;
+        private final ClusterTopology topology;
+        private final Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
+
+        NodeList(Connection connection) {
+            this.connection = connection;
+            topology = connection.topology();
+            connection.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
+        }
+
+        void print(Console console) {
+            long keys = 0;
+            int counted = 0;
+            for (ClusterNode master : topology.masters()) {
+                List<ClusterNode> replicas = topology.replicasOf(master.id());
+                OptionalLong own = keys(master);
+                keys += own.orElse(0);
+                counted += own.isPresent() ? 1 : 0;
+                console.printf(
+                        "%s (%s...) -> %s keys | %d slots | %s.%n",
+                        master.name(),
+                        master.id().shortForm(),
+                        own.isPresent() ? Long.toString(own.getAsLong()) : "unknown",
+                        master.slots().size(),
+                        Counted.of(replicas.size(), "replica"));
+                if (!master.slots().isEmpty()) {
+                    console.println("  slots " + ranges(master));
+                }
+                replicas.forEach(replica -> console.println(
+                        "  replica " + replica.name() + " (" + replica.id().shortForm() + "...)"));
+            }
+            if (counted > 0) {
+                console.println("[OK] " + keys + " keys in " + Counted.of(counted, "master") + ".");
+            }
+            printDenied(console);
+            if (topology.has(Capability.SLOTS) && areCounted()) {
+                console.printf("%.2f keys per slot on average.%n", (double) keys / HashSlot.COUNT);
+            }
+        }
+
+        /** A master without slots has no keys, also if it does not answer. */
+        private boolean areCounted() {
+            return topology.masters().stream()
+                    .filter(master -> !master.slots().isEmpty())
+                    .allMatch(master -> keys(master).isPresent());
+        }
+
+        private static String ranges(ClusterNode master) {
+            return master.slots().ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
+        }
+
+        /** A user who may not read INFO sees no figures. */
+        private void printDenied(Console console) {
+            List<NodeAddress> silent = connection.answers().stream()
+                    .filter(answer -> answer.info().version().isEmpty())
+                    .map(NodeObservation::address)
+                    .toList();
+            if (!silent.isEmpty()) {
+                String user = connection
+                        .secrets()
+                        .secretFor(silent.get(0))
+                        .flatMap(NodeSecret::user)
+                        .orElse("default");
+                String nodes = silent.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", "));
+                console.println(
+                        "[WARNING] This user may not read INFO, which tells the number of keys. This grants it at "
+                                + nodes + ": " + AclRights.grant(user, List.of("info"), true));
+            }
+        }
+
+        /** Empty if the node did not tell: INFO may be denied. */
+        private OptionalLong keys(ClusterNode node) {
+            NodeObservation answer = byId.get(node.id());
+            return answer == null || answer.info().version().isEmpty()
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(answer.info().keys());
+        }
+
+        Document document(HealthReport.@Nullable Document health) {
+            return new Document(
+                    topology.shape(), topology.nodes().stream().map(this::node).toList(), health);
+        }
+
+        private Node node(ClusterNode node) {
+            Optional<String> version = Optional.ofNullable(byId.get(node.id()))
+                    .map(answer -> answer.info().version());
+            return new Node(
+                    node.id(),
+                    node.address(),
+                    node.isMaster() ? "master" : "replica",
+                    node.slots().size(),
+                    keys(node),
+                    version.isPresent(),
+                    node.masterId(),
+                    version);
+        }
+    }
+}

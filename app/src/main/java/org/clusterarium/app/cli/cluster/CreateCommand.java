@@ -1,0 +1,84 @@
+package org.clusterarium.app.cli.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.clusterarium.app.cli.operation.OperationCommand;
+import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.clusterarium.app.engine.operation.run.OperationListener;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.plan.CreatePlanner;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code cluster create}. */
+@Command(
+        name = "create",
+        description = "Creates a cluster of empty servers. Replicas are placed on other hosts than their masters.")
+public final class CreateCommand extends OperationCommand {
+    @Parameters(paramLabel = "HOST:PORT", arity = "1..*", description = "The empty servers.")
+    private List<String> nodes = List.of();
+
+    @Option(
+            names = {"--replicas", "--cluster-replicas"},
+            paramLabel = "NUMBER",
+            defaultValue = "0",
+            description = "Replicas per master (default ${DEFAULT-VALUE}).")
+    private int replicas;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "NUMBER",
+            defaultValue = "1",
+            description = "Another number can place the replicas differently.")
+    private long seed;
+
+    @Override
+    protected ConnectionRequest servers() {
+        if (Set.copyOf(nodes).size() < nodes.size()) {
+            throw bad("A node is named twice.");
+        }
+        return request(nodes);
+    }
+
+    @Override
+    protected Connection open(ConnectionRequest request) throws IOException {
+        if (!dryRun) {
+            clearFailedCreate(connect(request, options(true)));
+            close();
+        }
+        return connect(request, true);
+    }
+
+    /** A cluster that was begun and not made must not be in the way of the next try. */
+    private void clearFailedCreate(Connection connection) throws IOException {
+        for (Path path : environment.journals(console::complain).unfinished(connection.topology())) {
+            if (!JournalFile.isInUse(path)
+                    && OperationRun.left(path).operation().plan().kind() == PlanKind.CREATE) {
+                try (OperationRun left = OperationRun.reopen(
+                        context(connection), path, RunnerOptions.DEFAULT, OperationPace.FULL, OperationListener.NONE)) {
+                    clear(connection, left);
+                }
+            }
+        }
+    }
+
+    @Override
+    protected PreviewedPlan plan(Surveyed cluster) {
+        JoinCandidates candidates = cluster.candidates();
+        List<EmptyNode> empty = request(nodes).seeds().stream()
+                .map(node -> candidates.ask(node, environment::hostOf))
+                .toList();
+        return cluster.with(CreatePlanner.plan(empty, replicas, seed));
+    }
+}

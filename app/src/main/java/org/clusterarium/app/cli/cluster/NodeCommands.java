@@ -1,0 +1,339 @@
+package org.clusterarium.app.cli.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.clusterarium.app.cli.operation.OperationCommand;
+import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.engine.operation.run.ConfigurationChange;
+import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.model.plan.AddNodePlanner;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.FailoverPlanner;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.RemoveNodePlanner;
+import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
+import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands of {@code cluster} that change single nodes: their membership, role or configuration. */
+public final class NodeCommands {
+    private NodeCommands() {}
+
+    /** {@code cluster add-node}. */
+    @Command(name = "add-node", description = "Adds an empty server as a master or a replica.")
+    public static final class Add extends OperationCommand.Throttled {
+        /** What a replica to be may have: it copies everything anyway. */
+        private static final Set<PlanObstacle> HOLDS_DATA = Set.of(PlanObstacle.HAS_SLOTS, PlanObstacle.NOT_EMPTY);
+
+        @Parameters(index = "0", paramLabel = "NEW", description = "The empty server, as HOST:PORT.")
+        private String newcomer = "";
+
+        @Parameters(
+                index = "1..*",
+                paramLabel = "HOST:PORT",
+                arity = "0..*",
+                description = "Nodes of the cluster, or redis:// URIs. One is enough.")
+        private List<String> seeds = List.of();
+
+        @Option(
+                names = {"--replica", "--cluster-replica", "--cluster-slave"},
+                description = "Add it as a replica. Without --master-id, the master with the fewest replicas gets it.")
+        private boolean replica;
+
+        @Option(
+                names = {"--master-id", "--cluster-master-id"},
+                paramLabel = "NODE",
+                description = "The master to follow, by id or address.")
+        private Optional<String> master = Optional.empty();
+
+        @Option(names = "--rebalance", description = "Give a new master its share of the slots.")
+        private boolean rebalance;
+
+        @Option(
+                names = "--discard-keys",
+                description =
+                        "With --replica, delete the keys of a server that lost its nodes.conf, even if the cluster lacks some of them.")
+        private boolean discard;
+
+        @Override
+        protected ConnectionRequest servers() {
+            address(newcomer);
+            return request(seeds);
+        }
+
+        @Override
+        protected boolean mayRunBeside(Path journal) throws IOException {
+            return OperationJournals.waitsFor(journal, PlanKind.ADD_NODE);
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            return cluster.with(add(cluster, address(newcomer), replica || master.isPresent()));
+        }
+
+        private Plan add(Surveyed cluster, NodeAddress address, boolean asReplica) {
+            cluster.topology().nodes().stream()
+                    .filter(node -> cluster.connection()
+                            .gateway()
+                            .routes()
+                            .reachable(node.address())
+                            .hostAndPort()
+                            .equals(address.hostAndPort()))
+                    .findFirst()
+                    .ifPresent(member -> {
+                        throw new RefusedException(PlanObstacle.ALREADY_MEMBER, member.id());
+                    });
+            EmptyNode empty;
+            try {
+                empty = cluster.candidates().ask(cluster.topology(), address, environment::hostOf);
+            } catch (RefusedException refused) {
+                if (asReplica
+                        && cluster.topology().has(Capability.BUS)
+                        && HOLDS_DATA.contains(refused.reason().what())) {
+                    return AddNodePlanner.asReplicaAgain(
+                            cluster.picture(),
+                            cluster.candidates().askReturning(address, environment::hostOf),
+                            master.map(cluster::node),
+                            discard);
+                }
+                throw refused;
+            }
+            return asReplica || !cluster.topology().has(Capability.SHARDS)
+                    ? AddNodePlanner.asReplica(cluster.picture(), empty, master.map(cluster::node))
+                    : AddNodePlanner.asMaster(
+                            cluster.picture(),
+                            empty,
+                            rebalance ? Optional.of(RebalanceRequest.bySlots()) : Optional.empty());
+        }
+    }
+
+    /** {@code cluster remove-node}. */
+    @Command(
+            name = "remove-node",
+            aliases = "del-node",
+            description = "Removes a server. First, other masters take its slots and replicas.")
+    public static final class Remove extends OperationCommand.Throttled {
+        @Parameters(
+                paramLabel = "[HOST:PORT] NODE",
+                arity = "1..*",
+                description = "A node of the cluster, then the server to remove, by id or address.")
+        private List<String> words = List.of();
+
+        @Option(
+                names = "--by",
+                paramLabel = "MEASURE",
+                defaultValue = "SLOTS",
+                description = "How to share its slots: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
+        private Measure measure = Measure.SLOTS;
+
+        @Option(names = "--hard-reset", description = "Give the removed server a new id.")
+        private boolean hard;
+
+        @Option(names = "--shutdown", description = "Stop its process at the end.")
+        private boolean shutdown;
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(besidesNode(words));
+        }
+
+        @Override
+        protected Set<Measure> measures() {
+            return Set.of(measure);
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            return cluster.with(RemoveNodePlanner.plan(
+                    cluster.picture(), new RemoveNodeRequest(cluster.node(words.getLast()), measure, hard, shutdown)));
+        }
+
+        @Override
+        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
+            int exit = super.perform(connection, planned);
+            if (exit == 0 && !dryRun) {
+                connection.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
+            }
+            return exit;
+        }
+    }
+
+    /** {@code cluster replicate}. */
+    @Command(
+            name = "replicate",
+            description = "Makes a server a replica of another master. It must be a replica or an empty master.")
+    public static final class Replicate extends OperationCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] NODE",
+                arity = "1..*",
+                description = "A node of the cluster, then the server, by id or address.")
+        private List<String> words = List.of();
+
+        @Option(
+                names = {"--master-id", "--cluster-master-id"},
+                paramLabel = "NODE",
+                description = "The new master, by id or address (default: the one with the fewest replicas).")
+        private Optional<String> master = Optional.empty();
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(besidesNode(words));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            return cluster.with(
+                    ReplicatePlanner.plan(cluster.picture(), cluster.node(words.getLast()), master.map(cluster::node)));
+        }
+    }
+
+    /** {@code cluster failover}. */
+    @Command(
+            name = "failover",
+            description = {
+                "Promotes a replica, and waits until every node knows it.",
+                "Outside a cluster: if the master is dead, name all its replicas first."
+            })
+    public static final class Failover extends OperationCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] NODE",
+                arity = "1..*",
+                description =
+                        "A node of the cluster, then the replica to promote, or a master whose best replica is promoted.")
+        private List<String> words = List.of();
+
+        @Option(
+                names = "--takeover",
+                description =
+                        "Promote without a vote if there is no majority. Dangerous if the other masters run behind a network split.")
+        private boolean takeover;
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(besidesNode(words));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            NodeId named = cluster.node(words.getLast());
+            Optional<NodeId> master = cluster.topology().node(named).flatMap(ClusterNode::masterId);
+            return cluster.with(FailoverPlanner.plan(
+                    cluster.picture(), new FailoverRequest(master.orElse(named), master.map(any -> named), takeover)));
+        }
+    }
+
+    /** {@code cluster maintenance}. */
+    @Command(
+            name = "maintenance",
+            description = "Moves the masters away from one host after the other, and waits while you work on the host.")
+    public static final class Maintenance extends OperationCommand {
+        @Mixin
+        private final Seeds seeds = new Seeds();
+
+        @Option(
+                names = "--host",
+                paramLabel = "HOST",
+                split = ",",
+                description = "Hosts in this order (default: all). Can be repeated.")
+        private List<String> hosts = List.of();
+
+        @Option(names = "--fail-back", description = "Restore the current masters at the end.")
+        private boolean failBack;
+
+        @Option(
+                names = "--node-by-node",
+                description = "Work on one server after the other, replicas first. Use this for upgrades.")
+        private boolean nodeByNode;
+
+        @Option(
+                names = "--to-version",
+                paramLabel = "VERSION",
+                defaultValue = "",
+                description = {
+                    "Version that each server must have after its restart, such as 8.6.",
+                    "Default: the version of the first server that comes back with another one."
+                })
+        private String version = "";
+
+        @Override
+        protected ConnectionRequest servers() {
+            return request(seeds.all);
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            return cluster.with(
+                    nodeByNode
+                            ? MaintenancePlanner.nodeByNode(cluster.picture(), hosts, failBack, version)
+                            : MaintenancePlanner.plan(cluster.picture(), hosts, failBack, version));
+        }
+    }
+
+    /** {@code cluster set-config}. */
+    @Command(
+            name = "set-config",
+            description = {
+                "Sets a configuration option on all nodes, or on some.",
+                "Nodes that have a configuration file also save it there."
+            })
+    public static final class SetConfig extends OperationCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] OPTION=VALUE",
+                arity = "1..*",
+                description = "A node of the deployment, then the option, such as: maxmemory=4gb")
+        private List<String> words = List.of();
+
+        @Option(
+                names = "--on",
+                paramLabel = "NODE",
+                split = ",",
+                description = "Only on these nodes, by id or address (default: all).")
+        private List<String> nodes = List.of();
+
+        @Override
+        protected ConnectionRequest servers() {
+            if (!words.getLast().matches("(?s)[\\w.-]+=.*")) {
+                throw bad("The option comes last, as OPTION=VALUE: " + words.getLast());
+            }
+            return request(beforeLast(words));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) {
+            Set<NodeId> chosen = nodes.stream().map(cluster::node).collect(Collectors.toSet());
+            Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
+            String[] setting = words.getLast().split("=", 2);
+            return cluster.with(ConfigurationChange.plan(
+                    cluster.connection().gateway().forPolling(),
+                    cluster.picture(),
+                    cluster.connection().answers().stream()
+                            .filter(answer -> isMeant.test(answer.id().orElseThrow()))
+                            .toList(),
+                    isMeant,
+                    setting[0].toLowerCase(Locale.ROOT),
+                    setting[1]));
+        }
+    }
+}

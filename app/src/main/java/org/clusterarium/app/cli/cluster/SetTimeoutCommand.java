@@ -1,0 +1,161 @@
+package org.clusterarium.app.cli.cluster;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.engine.operation.preflight.Rights;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.launch.SafeStop;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code cluster set-timeout}. */
+@Command(
+        name = "set-timeout",
+        description = {
+            "Sets cluster-node-timeout on every node, or on none if one does not answer.",
+            "The nodes also save it in their configuration files."
+        })
+public final class SetTimeoutCommand extends ServerCommand {
+    /** With less, a cluster fails over whenever one of its machines is busy. */
+    private static final int MIN_TIMEOUT_MILLIS = 100;
+
+    private static final String NAME = "cluster-node-timeout";
+    private static final String INTERRUPTED =
+            "not all nodes have answered in time, so some may have the new timeout and others the old one. Run clusterarium"
+                    + " cluster set-timeout again.";
+    private static final NodeReply OK = NodeReply.Text.of("OK");
+
+    @Parameters(
+            paramLabel = "[HOST:PORT] MILLIS",
+            arity = "1..*",
+            description = "A node of the cluster, then the timeout in milliseconds (at least 100).")
+    private List<String> words = List.of();
+
+    // it never asks, but scripts say so to every command that changes something
+    @Option(
+            names = {"--yes", "--cluster-yes"},
+            hidden = true)
+    @SuppressWarnings("UnusedVariable")
+    private boolean yes;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    /** Nodes with different timeouts disagree on which node has failed, so all are changed or none. */
+    @Override
+    protected int run() throws IOException {
+        String typed = words.getLast();
+        if (!typed.matches("[0-9]{1,9}") || Integer.parseInt(typed) < MIN_TIMEOUT_MILLIS) {
+            throw bad("The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);
+        }
+        long millis = Long.parseLong(typed);
+        Connection connection = connect(request(beforeLast(words)), ConnectionMode.OPERATE, confirmation.name);
+
+        List<NodeAddress> nodes = requireAll(connection);
+        Map<NodeAddress, String> before = new LinkedHashMap<>();
+        nodes.forEach(node -> before.put(node, timeoutOf(connection, node)));
+        // a command that is stopped in the middle finishes first, which takes a moment
+        try (SafeStop ignored = new SafeStop(() -> {}, INTERRUPTED)) {
+            change(connection, before, millis);
+            List<NodeAddress> unsaved = nodes.stream()
+                    .filter(node -> !connection.ask(node, "CONFIG", "REWRITE").equals(OK))
+                    .toList();
+            tell(millis, before, unsaved);
+        }
+        return 0;
+    }
+
+    /** All nodes, each of which answers and lets this user do it. */
+    private static List<NodeAddress> requireAll(Connection connection) {
+        if (!connection.topology().has(Capability.BUS)) {
+            throw new RefusedException(PlanObstacle.NO_CLUSTER);
+        }
+        if (!connection.troubles().isEmpty()) {
+            throw new RefusedException(
+                    PlanObstacle.NOT_ALL_ANSWER,
+                    connection.troubles().stream()
+                            .map(trouble -> trouble.node().hostAndPort())
+                            .collect(Collectors.joining(", ")));
+        }
+        List<NodeAddress> nodes = connection.addresses();
+        Rights.require(
+                connection.gateway().forPolling(),
+                connection.secrets(),
+                nodes,
+                List.of("config|get", "config|rewrite", "config|set"));
+        return nodes;
+    }
+
+    private static void change(Connection connection, Map<NodeAddress, String> before, long millis) {
+        Map<NodeAddress, String> changed = new LinkedHashMap<>();
+        before.forEach((node, old) -> {
+            NodeReply reply = connection.ask(node, "CONFIG", "SET", NAME, Long.toString(millis));
+            // a node that gave no answer may have done it
+            changed.put(node, old);
+            if (!reply.equals(OK)) {
+                throw takenBack(connection, node, reply, changed);
+            }
+        });
+    }
+
+    private static String timeoutOf(Connection connection, NodeAddress node) {
+        NodeReply reply = connection.ask(node, "CONFIG", "GET", NAME);
+        if (reply instanceof NodeReply.Array pair && pair.items().size() == 2) {
+            return pair.items().get(1).text().orElseThrow();
+        }
+        throw new RefusedException(PlanObstacle.TELLS_NOTHING, node.hostAndPort(), reply.complaint());
+    }
+
+    private static RefusedException takenBack(
+            Connection connection, NodeAddress node, NodeReply reply, Map<NodeAddress, String> changed) {
+        List<String> left = new ArrayList<>();
+        changed.forEach((one, old) -> {
+            if (!connection.ask(one, "CONFIG", "SET", NAME, old).equals(OK)) {
+                left.add(one.hostAndPort());
+            }
+        });
+        RefusedException refused =
+                new RefusedException(PlanObstacle.REFUSES, node.hostAndPort(), "CONFIG SET " + NAME, reply.complaint());
+        String rest = left.isEmpty()
+                ? " All nodes have their former timeout."
+                : " These could not be set back and may have the new one: " + String.join(", ", left) + ".";
+        return new RefusedException(refused.getMessage() + rest, refused.reason());
+    }
+
+    private void tell(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved) {
+        console.tell(
+                () -> new Document(
+                        true,
+                        millis,
+                        before.entrySet().stream()
+                                .map(old -> new Node(
+                                        old.getKey(), Long.parseLong(old.getValue()), !unsaved.contains(old.getKey())))
+                                .toList()),
+                () -> {
+                    before.forEach((node, old) ->
+                            console.println(node.hostAndPort() + ": " + old + " ms before, now " + millis + " ms"));
+                    if (!unsaved.isEmpty()) {
+                        console.println("Until they restart, for they could not write a configuration file: "
+                                + unsaved.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+                    }
+                    console.println("[OK] All nodes have the same node timeout.");
+                });
+    }
+
+    record Document(boolean ok, long millis, List<Node> nodes) {}
+
+    record Node(NodeAddress node, long before, boolean saved) {}
+}

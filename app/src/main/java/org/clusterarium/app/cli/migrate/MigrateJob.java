@@ -1,0 +1,291 @@
+package org.clusterarium.app.cli.migrate;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.migration.MigrationService;
+import org.clusterarium.app.engine.migration.Side;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.app.launch.SafeStop;
+import org.clusterarium.model.migration.Migration;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.MigrationStatus.Phase;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.words.MigrationWords;
+import org.jspecify.annotations.Nullable;
+
+/** {@code clusterarium migrate}: shows the preview, asks, and tells how the migration is doing. */
+final class MigrateJob {
+    private static final long LOOK_MILLIS = 50;
+    private static final long REPEAT_SECONDS = 10;
+
+    private final MigrateCommand command;
+    private final Console console;
+    private final MigrationWords words = new MigrationWords(Locale.ENGLISH);
+
+    private Optional<MigrationStatus> told = Optional.empty();
+    private long toldNanos;
+    private volatile boolean isStopping;
+
+    MigrateJob(MigrateCommand command) {
+        this.command = command;
+        this.console = command.console;
+    }
+
+    /** Makes the old side writable again when the new one is gone. */
+    int reopen(Side old) {
+        return finish(() -> MigrationService.reopen(command.environment.migrations(), old));
+    }
+
+    /** Returns 0 after the switch, or when the user has stopped it. */
+    int run(Side source, Side target) {
+        MigrationService service = new MigrationService(command.environment.migrations(), source, target);
+        if (command.finish) {
+            return finish(() -> service.finish(command.reopen));
+        } else if (service.earlier().isPresent() != command.resume && !command.dryRun) {
+            throw command.resume ? service.notBegun() : new MigrationException(Kind.ALREADY_BEGUN);
+        }
+        MigrationPreview preview = service.preview();
+        boolean switches = command.switchAsked && !service.from().equals(target);
+        Set<Kind> accepted = service.accepted(command.accepted());
+        List<Notice> obstacles = new ArrayList<>(preview.obstacles(accepted));
+        preview.switchRisk()
+                .filter(risk -> switches && !accepted.contains(risk.kind().acceptedAs()))
+                .ifPresent(obstacles::add);
+        say(words.preview(preview, command.rate));
+        Stream.concat(preview.notices().stream(), preview.switchRisk().stream())
+                .filter(notice -> !obstacles.contains(notice))
+                .forEach(notice -> say(List.of("[NOTE] " + words.of(notice))));
+        if (switches) {
+            say(words.switchPlan(preview, command.redirect));
+        } else if (command.switchAsked) {
+            say(List.of("The applications were already switched to " + target.name() + "."));
+        }
+        if (!obstacles.isEmpty()) {
+            return console.failed(
+                    obstacles.stream().map(MigrateJob::sentence).collect(Collectors.joining(System.lineSeparator()))
+                            + System.lineSeparator() + "Nothing was changed.");
+        } else if (command.dryRun) {
+            console.tell(() -> document(preview, Optional.empty()), () -> {});
+            return 0;
+        } else if (!isConfirmed(service.earlier().isPresent() && !switches)) {
+            return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
+        }
+        if (command.switchAsked && !switches && !command.redirect.isBlank()) {
+            service.redirectAgain(command.redirect);
+        }
+        return follow(service.start(preview, accepted, command.rate, () -> {}), preview, switches);
+    }
+
+    private boolean isConfirmed(boolean wasAskedBefore) {
+        return wasAskedBefore || command.yes || console.isConfirmed("Type yes to proceed: ");
+    }
+
+    private int finish(Supplier<List<Notice>> work) {
+        if (command.dryRun || !isConfirmed(false)) {
+            return console.failed(
+                    "After --finish, the way back needs a new copy. Nothing was changed. Answer yes at a terminal, or add --yes.");
+        }
+        List<Notice> notes = work.get();
+        notes.forEach(note -> say(List.of("[NOTE] " + words.of(note))));
+        boolean isVerified = isVerified(notes)
+                && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
+        String checks = " Checked: its keys, its login and its files are gone."
+                + (command.reopen ? " The users have their previous rights." : "");
+        console.tell(
+                () -> new FinishedDocument(
+                        true, isVerified, notes.stream().map(this::note).toList()),
+                () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
+        return 0;
+    }
+
+    private static boolean isVerified(List<Notice> notes) {
+        return notes.stream().noneMatch(note -> note.kind().isDoubt());
+    }
+
+    private static String mark(boolean isVerified) {
+        return isVerified ? "[OK] " : "[WARNING] Done, not verified: ";
+    }
+
+    private int follow(Migration migration, MigrationPreview preview, boolean switches) {
+        CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
+        CompletableFuture<Void> go = new CompletableFuture<>();
+        CompletableFuture<Void> switched = switches
+                ? go.thenCompose(now -> migration.switchOver(
+                        command.redirect, command.accepted().contains(Kind.WRITES_NOT_STOPPED)))
+                : CompletableFuture.completedFuture(null);
+        if (command.yes) {
+            go.complete(null);
+        }
+        boolean endsWithSwitch = command.switchAsked && !command.keepFollowing;
+        Runnable stop = () -> {
+            isStopping = true;
+            migration.stop();
+        };
+        var unused = switched.whenComplete((done, failure) -> {
+            if (endsWithSwitch || failure != null) {
+                stop.run();
+            }
+        });
+        try (var signal =
+                new SafeStop(stop, "The migration did not stop in time. Nothing is lost: --resume continues it.")) {
+            while (!ended.isDone()) {
+                tell(
+                        migration.status(),
+                        !(endsWithSwitch && migration.status().pauseMillis().isPresent()));
+                if (!switched.isDone() && !go.isDone() && migration.status().phase() == Phase.FOLLOWING) {
+                    // the migration follows meanwhile, so the user can choose the moment
+                    if (console.isConfirmed("Type yes to switch now: ")) {
+                        go.complete(null);
+                    } else {
+                        stop.run();
+                        ended.exceptionally(failure -> null).join();
+                    }
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+            }
+            MigrationStatus last = migration.status();
+            tell(last, false);
+            Optional<Notice> failure = last.phase() == Phase.FAILED ? last.trouble() : failure(switched);
+            String wayOn = "Applications must use " + last.from() + ". With --resume, " + last.to()
+                    + " follows it again. --finish ends the migration.";
+            if (failure.isPresent()) {
+                return console.failed(sentence(failure.get()) + System.lineSeparator() + wayOn);
+            }
+            String mark = last.pauseMillis().isPresent() ? mark(isVerified(last.notes())) : "[STOPPED] ";
+            console.tell(() -> document(preview, Optional.of(last)), () -> console.println(mark + wayOn));
+            return 0;
+        }
+    }
+
+    private static Optional<Notice> failure(CompletableFuture<Void> switched) {
+        return switched.handle((done, why) -> why != null && Failures.cause(why) instanceof MigrationException known
+                        ? Optional.of(known.notice())
+                        : Optional.<Notice>empty())
+                .getNow(Optional.empty());
+    }
+
+    /** Says what has changed, and now and then how far it is. */
+    private void tell(MigrationStatus now, boolean isRunning) {
+        List<String> lines = new ArrayList<>();
+        now.notes().stream()
+                .skip(told.map(before -> before.notes().size()).orElse(0))
+                .forEach(note -> lines.add("[NOTE] " + words.of(note)));
+        now.comparison().examples().stream()
+                .skip(told.map(before -> before.comparison().examples().size()).orElse(0))
+                .forEach(difference -> lines.add("[WARNING] " + words.of(difference)));
+        if (now.pauseMillis().isPresent()
+                && told.filter(before -> before.pauseMillis().equals(now.pauseMillis()))
+                        .isEmpty()) {
+            lines.add(words.switched(now));
+        }
+        boolean isNew = told.filter(before -> before.phase() == now.phase()
+                        && before.trouble()
+                                .map(Notice::kind)
+                                .equals(now.trouble().map(Notice::kind)))
+                .isEmpty();
+        if (isRunning
+                && !isStopping
+                && now.phase().compareTo(Phase.STOPPED) < 0
+                && (isNew || System.nanoTime() - toldNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
+            toldNanos = System.nanoTime();
+            lines.add(now.trouble()
+                    .map(trouble -> "[WARNING] " + words.of(trouble))
+                    .orElseGet(() -> words.state(now)));
+        }
+        told = Optional.of(now);
+        say(lines);
+    }
+
+    private void say(List<String> lines) {
+        lines.forEach(console::progress);
+    }
+
+    /** The notice with the option that helps. */
+    static String sentence(Notice notice) {
+        String option = MigrateCommand.OPTIONS.get(notice.kind().acceptedAs());
+        return new MigrationWords(Locale.ENGLISH).of(notice)
+                + switch (notice.kind()) {
+                    case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";
+                    case NOT_BEGUN -> " Start it without --resume and --finish.";
+                    case LEFT_READ_ONLY ->
+                        " \"clusterarium migrate " + notice.facts().getFirst()
+                                + " --finish --reopen\" gives them back.";
+                    default -> option == null ? "" : " " + option + " accepts this.";
+                };
+    }
+
+    /** @param status at the end; empty if it has not run */
+    private Document document(MigrationPreview preview, Optional<MigrationStatus> status) {
+        List<Note> notes = Stream.concat(
+                        preview.notices().stream(), status.stream().flatMap(last -> last.notes().stream()))
+                .map(this::note)
+                .toList();
+        return new Document(
+                true,
+                notes,
+                status.map(MigrationStatus::from).orElse(preview.from().name()),
+                status.map(MigrationStatus::to).orElse(preview.to().name()),
+                preview.from().allKeys(),
+                preview.expectedMillis(command.rate),
+                status.map(Result::of).orElse(null));
+    }
+
+    private Note note(Notice notice) {
+        return new Note(notice.kind(), words.of(notice));
+    }
+
+    record Document(
+            boolean ok,
+            List<Note> notes,
+            String from,
+            String to,
+            long keys,
+            long expectedMillis,
+            @JsonUnwrapped @Nullable Result result) {}
+
+    record FinishedDocument(boolean ok, boolean verified, List<Note> notes) {}
+
+    record Note(Kind kind, String text) {}
+
+    record Result(
+            long copiedKeys,
+            long comparedKeys,
+            long differences,
+            long switches,
+            OptionalLong pauseMillis,
+            boolean verified,
+            List<Key> differentKeys) {
+        static Result of(MigrationStatus last) {
+            return new Result(
+                    last.copiedKeys(),
+                    last.comparison().keys(),
+                    last.comparison().differences(),
+                    last.switches(),
+                    last.pauseMillis(),
+                    last.pauseMillis().isPresent() && isVerified(last.notes()),
+                    last.comparison().examples().stream()
+                            .map(one -> new Key(
+                                    one.key().name(),
+                                    one.key().database(),
+                                    one.kind().name()))
+                            .toList());
+        }
+    }
+
+    record Key(String key, int database, String kind) {}
+}

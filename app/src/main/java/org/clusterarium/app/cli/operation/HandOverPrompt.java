@@ -1,0 +1,123 @@
+package org.clusterarium.app.cli.operation;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.operation.run.OperationListener;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.ClusterTopology;
+
+/**
+ * While a host is handed over, waits for a line of input and then lets the operation go on. If a server came back otherwise than it was, only "yes" does that.
+ * At the end of the input the operation is paused, for {@code cluster resume}.
+ */
+final class HandOverPrompt implements OperationListener {
+    private final Console console;
+    private final OperationRun run;
+    private final BufferedReader lines;
+    /** What the person is asked now; empty while nothing is asked. */
+    private String question = "";
+
+    private boolean needsYes;
+    private boolean reads;
+
+    HandOverPrompt(Console console, InputStream in, OperationRun run) {
+        this.run = run;
+        this.console = console;
+        this.lines = new BufferedReader(new InputStreamReader(in, Charset.defaultCharset()));
+    }
+
+    @Override
+    public synchronized void progressed(Progress progress) {
+
+        String before = question;
+        question = progress.waitsForPerson() ? question(progress) : "";
+        needsYes = progress.awaited().isPresent();
+        if (question.isEmpty() || question.equals(before)) {
+            return;
+        }
+        console.note(question);
+        notifyAll();
+        if (!reads) {
+            reads = true;
+            Thread.ofVirtual().name("hand-over").start(this::read);
+        }
+    }
+
+    private static String question(Progress progress) {
+        Plan plan = progress.state().operation().plan();
+        return progress.awaited()
+                .map(why -> "Please check: " + new PlainNames(ClusterTopology.EMPTY, plan.nodes()).in(why.text())
+                        + ". The operation goes on as soon as that is corrected. To go on with it as it is, type yes.")
+                .orElseGet(() -> handedOver(progress, plan));
+    }
+
+    private static String handedOver(Progress progress, Plan plan) {
+        OperationStep yours = progress.state().steps(StepStatus.BEGUN).stream()
+                .filter(HandOverPrompt::isHandOver)
+                .findFirst()
+                .orElseThrow();
+        List<OperationStep> all = progress.state().operation().steps().stream()
+                .filter(HandOverPrompt::isHandOver)
+                .toList();
+        String turn = all.size() == 1 ? "" : (all.indexOf(yours) + 1) + " of " + all.size() + ": ";
+        if (yours.step() instanceof SentinelStep.Restart sentinel) {
+            return turn + "Restart the Sentinel " + sentinel.sentinel().hostAndPort() + " now, then press Enter.";
+        }
+        PlanStep.HandOver work = (PlanStep.HandOver) yours.step();
+        String nodes = work.nodes().stream()
+                .flatMap(id -> plan.node(id).stream())
+                .map(node -> node.address().hostAndPort())
+                .collect(Collectors.joining(", "));
+        return turn + "Work on host " + work.host() + " now: " + nodes
+                + (work.nodes().size() == 1
+                        ? ". It is not a master now. Start it again, then press Enter."
+                        : ". No master is among these nodes. Start them again, then press Enter.");
+    }
+
+    private static boolean isHandOver(OperationStep step) {
+        return step.step() instanceof PlanStep.HandOver
+                || step.step() instanceof SentinelStep.Restart sentinel && !sentinel.withHost();
+    }
+
+    private void read() {
+        try {
+            String line = lines.readLine();
+            while (line != null && !isAnswer(line)) {
+                line = lines.readLine();
+            }
+            synchronized (this) {
+                reads = false;
+            }
+            if (line == null) {
+                run.pause();
+            } else {
+                run.proceed();
+            }
+        } catch (IOException e) {
+            run.pause();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The question may have changed since it was asked, or have answered itself: then the line belongs to the next one. */
+    private synchronized boolean isAnswer(String line) throws InterruptedException {
+        while (question.isEmpty()) {
+            wait();
+        }
+        return !needsYes || line.strip().equalsIgnoreCase("yes");
+    }
+}

@@ -1,0 +1,444 @@
+package org.clusterarium.app.cli.operation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.preflight.Preflight;
+import org.clusterarium.app.engine.operation.preflight.Rights;
+import org.clusterarium.app.engine.operation.run.CreateRollback;
+import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionFactory;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.engine.storage.PlanStore;
+import org.clusterarium.app.launch.SafeStop;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.words.PlanWords;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+/** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. They return 1 if it did not reach its end. */
+public abstract class OperationCommand extends ServerCommand {
+    private static final String DEFAULT_PIPELINE = "64";
+    private static final int MIN_TIMEOUT_MILLIS = 100;
+
+    @Option(
+            names = {"--yes", "--cluster-yes"},
+            description = "Start without asking.")
+    private boolean yes;
+
+    @Option(
+            names = "--big-keys",
+            description = "With --yes, also move keys that stop their servers for longer than the node timeout.")
+    private boolean bigKeys;
+
+    @Option(
+            names = "--evict",
+            description =
+                    "With --yes, go on although a master will have too little memory: it deletes keys, or refuses writes.")
+    private boolean evict;
+
+    @Option(
+            names = "--stop-writes",
+            description =
+                    "With --yes, go on although clients cannot write to a master afterwards, for example because of min-replicas-to-write.")
+    private boolean stopWrites;
+
+    @Option(
+            names = "--lose-writes",
+            description =
+                    "With --yes, go on although a failover can lose acknowledged writes, as with Sentinels before Redis 6.2.")
+    private boolean loseWrites;
+
+    @Option(
+            names = {"--dry-run", "--cluster-simulate"},
+            description = "Only show the plan.")
+    protected boolean dryRun;
+
+    @Option(
+            names = {"--save", "--plan"},
+            paramLabel = "FILE",
+            description = "Save the plan, for 'cluster apply' or the window.")
+    private Optional<Path> planFile = Optional.empty();
+
+    @Option(
+            names = {"--pipeline", "--cluster-pipeline"},
+            paramLabel = "SLOTS",
+            defaultValue = DEFAULT_PIPELINE,
+            description = "Number of slots that are open at the same time (default ${DEFAULT-VALUE}).")
+    private int openSlots;
+
+    @Option(
+            names = {"--timeout", "--cluster-timeout"},
+            paramLabel = "MILLIS",
+            defaultValue = "15000",
+            description = "Timeout for an answer, in milliseconds (default ${DEFAULT-VALUE}).")
+    private int timeoutMillis;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    /**
+     * Checks the arguments, and says which servers they name.
+     *
+     * @throws ParameterException if they make no sense
+     */
+    protected abstract ConnectionRequest servers();
+
+    /**
+     * Calls the planner.
+     *
+     * @throws RefusedException if there is no such plan
+     */
+    protected abstract PreviewedPlan plan(Surveyed cluster) throws IOException;
+
+    /** What the planner must know about the slots. */
+    protected Set<Measure> measures() {
+        return Set.of();
+    }
+
+    /** Connects to the deployment for which the plan is made. */
+    protected Connection open(ConnectionRequest request) throws IOException {
+        Connection connection = connect(request, true);
+        connection.requireOneCluster();
+        return connection;
+    }
+
+    /** Whether only a healthy cluster will do. */
+    protected boolean movesSlots() {
+        return false;
+    }
+
+    /** Whether an unfinished operation lets this one begin. */
+    protected boolean mayRunBeside(Path journal) throws IOException {
+        return false;
+    }
+
+    OperationPace pace() {
+        return OperationPace.FULL;
+    }
+
+    /** The harm that {@code --yes} accepts. */
+    protected Set<PlanObstacle> accepted() {
+        Set<PlanObstacle> accepted = EnumSet.noneOf(PlanObstacle.class);
+
+        if (bigKeys) {
+            accepted.add(PlanObstacle.KEY_STALLS);
+        }
+        if (evict) {
+            accepted.add(PlanObstacle.TARGET_EVICTS);
+            accepted.add(PlanObstacle.IMPORT_EVICTS);
+            accepted.add(PlanObstacle.TARGET_EVICTED);
+        }
+        if (stopWrites) {
+            accepted.add(PlanObstacle.WRITES_STOP);
+        }
+        return accepted;
+    }
+
+    @Override
+    protected final int run() throws IOException {
+        ConnectionRequest request = servers();
+        if (timeoutMillis < MIN_TIMEOUT_MILLIS) {
+            throw bad("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
+        } else if (openSlots < 1) {
+            throw bad("--pipeline needs at least one slot.");
+        }
+        Connection connection = open(request);
+        if (connection.views().isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
+        }
+        requireNothingLeft(connection.topology());
+        // not all nodes know of a recent change at once, so a refusal counts only if it lasts
+        long deadline = System.nanoTime() + Connection.SETTLING_NANOS;
+        PreviewedPlan planned = tryToPlan(connection, deadline);
+        while (planned == null) {
+            LockSupport.parkNanos(Connection.POLL_NANOS);
+            connection = connection.again();
+            planned = tryToPlan(connection, deadline);
+        }
+        if (movesSlots() && connection.topology().has(Capability.SLOTS)) {
+            complainOfDead(connection.topology());
+        }
+        return perform(
+                connection,
+                dryRun || !yes
+                        ? planned.measured(context(connection), console)
+                        : planned.withPaceRisk(context(connection)));
+    }
+
+    /** @param needsServers false if it is enough that Sentinels answer */
+    protected final Connection connect(ConnectionRequest request, boolean needsServers) throws IOException {
+        Connection connection = connect(request, options(needsServers));
+        connection.troubleTexts().forEach(console::complain);
+        return connection;
+    }
+
+    protected final ConnectionFactory.Options options(boolean needsServers) {
+        GatewayLimits limits = dryRun
+                ? GatewayLimits.REMOTE
+                : GatewayLimits.OPERATION.withCommandTimeout(Duration.ofMillis(timeoutMillis));
+        return new ConnectionFactory.Options(
+                dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, limits, confirmation.name, needsServers);
+    }
+
+    protected final OperationContext context(Connection connection) {
+        return connection.context(environment.backups());
+    }
+
+    private void requireNothingLeft(ClusterTopology now) throws IOException {
+        List<Path> open =
+                dryRun ? List.of() : environment.journals(console::complain).unfinished(now);
+        for (Path path : open) {
+            if (!mayRunBeside(path)) {
+                throw new IllegalStateException(inTheWay(path));
+            }
+        }
+    }
+
+    private static String inTheWay(Path journal) {
+        return JournalFile.holder(journal)
+                .map(holder ->
+                        new RefusedException(PlanObstacle.OTHER_PROCESS, journal.getFileName(), holder).getMessage())
+                .orElse("An earlier operation on this cluster is unfinished (" + journal.getFileName()
+                        + "): cluster resume continues it, and with --roll-back or --leave ends it.");
+    }
+
+    /** Null if the nodes may still learn what they lack. */
+    private @Nullable PreviewedPlan tryToPlan(Connection connection, long deadlineNanos) throws IOException {
+        List<NodeView> views = connection.views();
+        try {
+            if (movesSlots() && MergedView.of(views).has(Capability.SLOTS)) {
+                Preflight.requireWhole(views);
+            }
+            PreviewedPlan planned = plan(new Surveyed(connection, connection.survey(measures())))
+                    .at(pace());
+            if (planned.plan().kind() != PlanKind.CREATE) {
+                Preflight.require(planned.plan(), views);
+            }
+            return planned;
+        } catch (RefusedException refused) {
+            boolean isTransient = refused.reason().what() == PlanObstacle.NOT_WHOLE
+                    || refused.reason().what() == PlanObstacle.NO_MEMBER_YET;
+            if (!isTransient || System.nanoTime() > deadlineNanos) {
+                throw refused;
+            }
+            return null;
+        }
+    }
+
+    /** Saves and prints the plan, and runs it unless this is a dry run. Returns the exit code. */
+    protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
+        if (planFile.isPresent()) {
+            PlanStore.save(planned.plan(), planFile.get());
+        }
+        if (dryRun || planned.plan().isEmpty()) {
+            PlanReport.print(console, planned);
+            return planned.plan().isEmpty() || mayBegin(connection, planned) ? 0 : 1;
+        }
+        // after Ctrl-C, the user wants to know whether the plan had begun
+        try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
+            ClusterGateway gateway = context(connection).gateway();
+            if (yes && !stopWrites) {
+                planned.requireNo(Harm.STOP_WRITES, gateway);
+            }
+            if (yes && !loseWrites) {
+                planned.requireNo(Harm.LOSE_WRITES, gateway);
+            }
+            if (yes && !evict) {
+                planned.requireNo(Harm.EVICT, gateway);
+            }
+            if (!yes) {
+                Rights.require(context(connection), planned.plan(), planned.topology());
+            }
+            if (!console.json()) {
+                PlanReport.print(console, planned);
+            }
+            if (!yes && !isConfirmed()) {
+                return console.failed("nothing was changed; --yes begins without asking.");
+            }
+            return execute(connection, planned, untilBegun);
+        }
+    }
+
+    protected boolean isConfirmed() {
+        return console.isConfirmed("Begin? Type yes: ");
+    }
+
+    /** Called when the user has agreed. */
+    protected OperationContext prepare(Connection connection) throws IOException {
+        return context(connection);
+    }
+
+    /** Tells what would keep the plan from its beginning; false if it cannot be carried out. A plan may be for another user than this one. */
+    private boolean mayBegin(Connection connection, PreviewedPlan planned) {
+        try {
+            Rights.require(context(connection), planned.plan(), planned.topology());
+            return true;
+        } catch (RefusedException refused) {
+            console.complain("it could not begin now: " + refused.getMessage());
+            return refused.reason().what() != PlanObstacle.NO_COMMAND;
+        }
+    }
+
+    private int execute(Connection connection, PreviewedPlan planned, SafeStop untilBegun) throws IOException {
+        OperationContext context = prepare(connection);
+        Plan plan = planned.plan();
+        ClusterTopology now = planned.topology();
+        RunnerOptions options = RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.HARM);
+        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
+        try (OperationRun run = OperationRun.begin(
+                context, environment.journals(console::complain), plan, now, options, pace(), report)) {
+            untilBegun.close();
+            if (yes) {
+                PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
+                run.slowerWay().map(words::risk).ifPresent(console::complain);
+            }
+            return report.follow(connection, run, () -> {
+                OperationState end = run.run(now);
+                boolean isUnmade = plan.kind() == PlanKind.CREATE && end.phase() == OperationPhase.FAILED;
+                return isUnmade ? clear(connection, run) : OperationReport.settled(run, end);
+            });
+        } catch (RefusedException refused) {
+            String wayOut = switch (refused.reason().what()) {
+                case KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
+                case TARGET_EVICTS, TARGET_FILLS, IMPORT_EVICTS ->
+                    " Nothing was changed; --evict moves them all the same.";
+                case SERVER_FORGOTTEN ->
+                    " Nothing was changed; if it is gone for good, --forget-servers resets all the same.";
+                default -> "";
+            };
+            String words = new PlainNames(now, plan.nodes()).in(String.valueOf(refused.getMessage()));
+            throw new RefusedException(words + wayOut, refused.reason());
+        }
+    }
+
+    /** Empties the nodes of a cluster that could not be created. */
+    protected final OperationState clear(Connection connection, OperationRun create) throws IOException {
+        if (new CreateRollback(context(connection), create.state().operation().plan()).reset()) {
+            create.cancel();
+        }
+        return create.state();
+    }
+
+    /** They do no harm, but a person should know, and what to do if they are gone for good. */
+    private void complainOfDead(ClusterTopology now) {
+        PlainNames names = new PlainNames(now, List.of());
+        String seed = now.masters().stream()
+                .filter(ClusterNode::isUsable)
+                .map(master -> master.address().hostAndPort())
+                .findFirst()
+                .orElse("");
+        for (NodeId dead : Preflight.deadAside(now)) {
+            console.complain("node " + names.in(dead.value())
+                    + " has failed. Slots can be moved without it; if it does not come back, remove it: clusterarium"
+                    + " cluster del-node " + seed + " " + dead.value());
+        }
+    }
+
+    /** What planners get: the deployment as it is now. */
+    public record Surveyed(Connection connection, ClusterSurvey survey) {
+        public ClusterPicture picture() {
+            return survey.picture();
+        }
+
+        public ClusterTopology topology() {
+            return picture().topology();
+        }
+
+        /** The node that the user names by id or address. */
+        public NodeId node(String text) {
+            return connection.node(text, topology());
+        }
+
+        /** Asks servers that are not members yet. */
+        public JoinCandidates candidates() {
+            return new JoinCandidates(
+                    connection.gateway().forPolling(),
+                    connection.gateway().routes(),
+                    way -> connection
+                            .gateway()
+                            .routes(connection.gateway().routes().with(List.of(way))));
+        }
+
+        public PreviewedPlan with(Plan plan) {
+            return with(plan, List.of());
+        }
+
+        public PreviewedPlan with(Plan plan, List<String> notes) {
+            return new PreviewedPlan(plan, survey, notes);
+        }
+    }
+
+    /** A command that may move keys, and therefore has {@code --throttle}. */
+    public abstract static class Throttled extends OperationCommand {
+        @Mixin
+        private final Pace throttle = new Pace();
+
+        @Override
+        final OperationPace pace() {
+            return throttle.pace;
+        }
+    }
+
+    /** How fast keys may move: the pace of the window. */
+    static final class Pace {
+        @Option(
+                names = "--throttle",
+                paramLabel = "KEYS/S",
+                converter = Converter.class,
+                description = {
+                    "Maximum number of keys moved per second, 0 for no limit (default).",
+                    "Atomic slot migration ignores it. The plan says where."
+                })
+        OperationPace pace = OperationPace.FULL;
+
+        /** Reads a pace as it is typed. */
+        static final class Converter implements ITypeConverter<OperationPace> {
+            @Override
+            public OperationPace convert(String text) {
+                try {
+                    return new OperationPace(Long.parseLong(text));
+                } catch (IllegalArgumentException notOne) {
+                    throw new TypeConversionException(
+                            "'" + text + "' is no number of keys per second, such as 5000; 0 is no limit");
+                }
+            }
+        }
+    }
+}

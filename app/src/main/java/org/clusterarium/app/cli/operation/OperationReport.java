@@ -1,0 +1,357 @@
+package org.clusterarium.app.cli.operation;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.cli.base.Counted;
+import org.clusterarium.app.cli.base.FixHints;
+import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.app.engine.operation.run.OperationListener;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.app.launch.SafeStop;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.FindingWords;
+import org.jspecify.annotations.Nullable;
+
+/** Runs an operation for a command and prints its progress and result. On a terminal, the progress line rewrites itself. */
+final class OperationReport implements OperationListener {
+    private static final long REWRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TELL_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long TELL_NEWS_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final int BAR = 30;
+    private static final int MAX_DOUBTS = 5;
+    private static final int MAX_EXAMPLES = 3;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /** The journal lets the operation continue from any point. */
+    private static final String INTERRUPTED =
+            "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
+                    + " go on there. To continue, run clusterarium cluster resume; to undo, add --roll-back.";
+
+    private final Console console;
+    private final InputStream in;
+    private final boolean terminal;
+    private final long began = System.nanoTime();
+    private long written = began;
+
+    private final PlainNames names;
+    private long toldOfWaiting;
+    private List<Object> toldAbout = List.of();
+    private int slots;
+    private long keys;
+    private long foundKeys;
+
+    private @Nullable OperationRun served;
+    private @Nullable HandOverPrompt prompt;
+
+    /** @param in where the user says that a host is back */
+    OperationReport(Console console, InputStream in, PlainNames names) {
+        this.console = console;
+        this.in = in;
+        this.names = names;
+        java.io.Console system = System.console();
+        terminal = !console.json() && system != null && system.isTerminal();
+    }
+
+    /** Starts or continues an operation, and returns when it stops. */
+    interface Work {
+        OperationState run() throws IOException;
+    }
+
+    /** Does the work until it ends, or until Ctrl-C stops it at a safe point. Returns the exit code. */
+    int follow(Connection connection, OperationRun run, Work work) throws IOException {
+        synchronized (this) {
+            served = run;
+        }
+        int exit;
+        try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
+            exit = end(work.run(), run.journal());
+        }
+        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && complainOfKeysLeft(connection)
+                ? 1
+                : exit;
+    }
+
+    /** Cancels an operation that failed before its first change, so that it does not block the next one. */
+    static OperationState settled(OperationRun run, OperationState end) throws IOException {
+        if (end.phase() == OperationPhase.FAILED && end.hasChangedNothing()) {
+            run.cancel();
+        }
+        return end;
+    }
+
+    private synchronized void prompt(Progress progress) {
+        if (prompt == null && served != null && progress.waitsForPerson()) {
+            prompt = new HandOverPrompt(console, in, served);
+        }
+        if (prompt != null) {
+            prompt.progressed(progress);
+        }
+    }
+
+    @Override
+    public void progressed(Progress progress) {
+        prompt(progress);
+        slots = progress.slots();
+        keys = progress.keys();
+        foundKeys = progress.count().found();
+        long now = System.nanoTime();
+        if (!progress.waitsForPerson()) {
+            progress.awaited().ifPresent(why -> tellOfWaiting(why, now));
+        }
+        if (terminal && now - written > REWRITE_NANOS && !progress.waitsForPerson()) {
+            written = now;
+            rewrite(progress, (now - began) / NANOS_PER_SECOND);
+        }
+    }
+
+    /** Now and then, and for each reason, also without a terminal: a wait of a minute looks like a fault otherwise. */
+    private void tellOfWaiting(Reason why, long now) {
+        List<Object> about = about(why);
+        long pause = about.equals(toldAbout) ? TELL_AGAIN_NANOS : TELL_NEWS_NANOS;
+        if (toldAbout.isEmpty() || now - toldOfWaiting > pause) {
+            toldAbout = about;
+            toldOfWaiting = now;
+            console.note((terminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
+        }
+    }
+
+    /** What follows the first fact may be the time that is left, or nodes that change with every look. */
+    private static List<Object> about(Reason why) {
+        Object first = why.facts().isEmpty() ? "" : why.facts().getFirst();
+        return List.of(why.what(), first instanceof Reason inner ? about(inner) : first);
+    }
+
+    private void rewrite(Progress progress, double seconds) {
+        int steps = progress.state().operation().steps().size();
+        int done = progress.state().steps(StepStatus.DONE).size();
+        console.err().printf(Locale.ROOT, "\r%s step %d of %d", bar(done, steps), Math.min(steps, done + 1), steps);
+        if (progress.allSlots() > 0) {
+            console.err()
+                    .printf(
+                            Locale.ROOT,
+                            ", %d of %d slots, %s%d keys, %.0f keys/s%s",
+                            progress.slots(),
+                            progress.allSlots(),
+                            progress.estimated() ? "about " : "",
+                            progress.keys(),
+                            progress.keys() / seconds,
+                            left(progress, seconds));
+        } else if (progress.count().expected() > 0) {
+            long expected = progress.count().expected();
+            double rate = progress.keys() / seconds;
+            console.err().printf(Locale.ROOT, ", %d of %d keys, %.0f keys/s", progress.keys(), expected, rate);
+            if (progress.keys() > 0) {
+                console.err().printf(Locale.ROOT, ", %.0f s left", Math.max(0, expected - progress.keys()) / rate);
+            }
+        } else if (progress.keys() > 0) {
+            console.err().printf(Locale.ROOT, ", %d keys, %.0f keys/s", progress.keys(), progress.keys() / seconds);
+        }
+        console.err().print("   ");
+        console.err().flush();
+    }
+
+    /** Nothing while there is no telling. */
+    private static String left(Progress progress, double seconds) {
+        double moved = progress.slots() + progress.travelling();
+        double toMove = progress.allSlots() - progress.foundSlots() - moved;
+        return moved > 0 ? String.format(Locale.ROOT, ", %.0f s left", seconds * toMove / moved) : "";
+    }
+
+    private static String bar(int done, int all) {
+        int full = all == 0 ? BAR : BAR * done / all;
+        return "[" + "#".repeat(full) + ".".repeat(BAR - full) + "]";
+    }
+
+    /** Tells how it ended; returns 0 if everything is done, otherwise 1. */
+    private int end(OperationState state, Path journal) {
+        if (terminal) {
+            console.note("");
+        }
+        OperationPhase phase = state.phase();
+        double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
+        if (console.json()) {
+            console.tell(() -> document(state, journal, seconds), () -> {});
+        } else {
+            String mark = mark(state);
+            boolean moves = !state.operation().plan().moves().isEmpty();
+            int steps = state.steps(StepStatus.DONE).size();
+            String what = moves
+                    ? Counted.of(slots, "slot") + " with " + Counted.of(keys, "key") + " moved"
+                    : steps + " of "
+                            + Counted.of(state.operation().steps().size(), "step") + " done"
+                            + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
+                            + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
+            console.printf("%s %s in %.2f s.%n", mark, what, seconds);
+            if (phase == OperationPhase.DONE) {
+                texts(state.doubts()).stream()
+                        .limit(MAX_DOUBTS)
+                        .forEach(doubt -> console.println("Not verified: " + doubt + "."));
+                texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
+                texts(state.confirmed()).forEach(check -> console.println("Checked: " + check + "."));
+            }
+            for (OperationStep step : state.steps(StepStatus.FAILED)) {
+                console.println("[ERR] Step " + (step.number() + 1) + ": "
+                        + names.in(reason(state, step).text()));
+            }
+            if (phase == OperationPhase.CANCELLED) {
+                console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
+            } else if (phase != OperationPhase.DONE) {
+                remedies(state).forEach(console::println);
+                console.println(wayOut(state));
+            }
+        }
+
+        return phase == OperationPhase.DONE ? 0 : 1;
+    }
+
+    private static String mark(OperationState state) {
+        if (!state.isVerified()) {
+            return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
+        }
+        // a server without a configuration file has no place for the value, so nothing has gone wrong there
+        boolean isSaved = state.unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE);
+        return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
+    }
+
+    private static String wayOut(OperationState state) {
+        if (!state.losses().isEmpty()) {
+            return "No more keys move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
+        }
+        return state.hasChangedNothing()
+                ? "Nothing was changed."
+                : "To continue, run clusterarium cluster resume; to undo, add --roll-back.";
+    }
+
+    private List<String> texts(List<Reason> reasons) {
+        return reasons.stream().map(reason -> names.in(reason.text())).toList();
+    }
+
+    /** The ways out, each once. */
+    private static List<String> remedies(OperationState state) {
+        return state.steps(StepStatus.FAILED).stream()
+                .map(step -> reason(state, step))
+                .flatMap(reason -> words(reason).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Reason reason(OperationState state, OperationStep failed) {
+        return state.reason(failed.number()).orElseThrow();
+    }
+
+    private static Optional<String> words(Reason reason) {
+        return switch (reason.what()) {
+            case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
+            case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
+            default -> words(Remedy.of(reason));
+        };
+    }
+
+    private static Optional<String> words(Remedy remedy) {
+        return switch (remedy) {
+            case REPLACE_OR_REMOVE ->
+                Optional.of("Look at these keys. cluster resume --replace lets those of the owner win;"
+                        + " keys that only the target has are served again then.");
+            case MORE_MEMORY ->
+                Optional.of("The target is full (maxmemory): give it more memory. Slots that are open are served.");
+            case WRITES ->
+                Optional.of("The server that says so refuses every write. Before you resume or roll back, mend its disk"
+                        + " (MISCONF) or bring its replicas back (NOREPLICAS): a server with a full disk may end when"
+                        + " its slots change. Slots that are open are served.");
+            case CREDENTIALS ->
+                Optional.of("Every node must accept the user and the password that were given, also when another"
+                        + " node logs in, and allow this user what is named above.");
+            case NODE -> Optional.of("Get the node going again, or let a replica take its place.");
+            case CLUSTER -> Optional.of("The cluster must serve all slots again first: see cluster check.");
+            case NONE -> Optional.empty();
+        };
+    }
+
+    /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
+    private boolean complainOfKeysLeft(Connection connection) {
+        ClusterSurvey now = connection.again().survey(Set.of(Measure.KEYS));
+        List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
+        FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
+        left.forEach(finding -> console.complain(words.what(finding) + examples(finding, connection) + "."
+                + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));
+        return !left.isEmpty();
+    }
+
+    /** To decide about them, the user wants to look at some. */
+    private static String examples(Finding finding, Connection connection) {
+        if (!(finding instanceof Finding.StrayKeys stray)) {
+            return "";
+        }
+        NodeAddress address = connection.answers().stream()
+                .filter(answer -> answer.id().equals(Optional.of(stray.node())))
+                .findFirst()
+                .orElseThrow()
+                .address();
+        List<String> names = stray.slots().stream()
+                .limit(MAX_EXAMPLES)
+                .mapToObj(slot -> new SlotPlace(slot, 0).list(MAX_EXAMPLES))
+                .flatMap(list -> connection.gateway().forPolling().ask(address, list).texts().stream())
+                .limit(MAX_EXAMPLES)
+                .map(KeyName::of)
+                .toList();
+        return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");
+    }
+
+    private Document document(OperationState state, Path journal, double seconds) {
+        List<Failure> failures = new ArrayList<>();
+        for (OperationStep step : state.steps(StepStatus.FAILED)) {
+            Reason reason = reason(state, step);
+            failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
+        }
+        return new Document(
+                state.phase() == OperationPhase.DONE,
+                state.isVerified(),
+                texts(state.checks()),
+                texts(state.doubts()),
+                state.phase(),
+                slots,
+                keys,
+                foundKeys,
+                seconds,
+                journal,
+                failures);
+    }
+
+    record Document(
+            boolean ok,
+            boolean verified,
+            List<String> checks,
+            List<String> doubts,
+            OperationPhase phase,
+            int slots,
+            long keys,
+            long foundKeys,
+            double seconds,
+            Path journal,
+            List<Failure> failures) {}
+
+    record Failure(int step, PlanObstacle code, String reason, Remedy remedy) {}
+}

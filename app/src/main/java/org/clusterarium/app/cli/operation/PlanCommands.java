@@ -1,0 +1,128 @@
+package org.clusterarium.app.cli.operation;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.cli.base.SourceLogin;
+import org.clusterarium.app.engine.operation.preflight.Preflight;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.storage.PlanStore;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.MalformedTextException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The commands for saved plans. */
+public final class PlanCommands {
+    private PlanCommands() {}
+
+    /** {@code cluster plan}. */
+    @Command(
+            name = "plan",
+            description = "Shows a saved plan. If you name a cluster, it also shows what the plan would do there now.")
+    public static final class Show extends ServerCommand {
+        @Parameters(index = "0", paramLabel = "FILE", description = "The plan.")
+        private Path plan = Path.of("");
+
+        @Parameters(
+                index = "1..*",
+                paramLabel = "HOST:PORT",
+                arity = "0..*",
+                description = "Nodes of the cluster, or redis:// URIs. One is enough.")
+        private List<String> seeds = List.of();
+
+        @Override
+        protected int run() throws IOException {
+            Optional<ConnectionRequest> request = requestIfNamed(seeds);
+            Plan saved = PlanStore.load(plan);
+            if (request.isEmpty()) {
+                new PlanReport(console, saved, ClusterTopology.EMPTY).steps();
+                return 0;
+            }
+            Connection connection = connect(request.get(), ConnectionMode.OBSERVE, "");
+            Preflight.require(saved, connection.views());
+            PlanReport.print(
+                    console,
+                    PreviewedPlan.ofSaved(saved, connection.survey(Set.of()))
+                            .measured(connection.context(environment.backups()), console));
+            return 0;
+        }
+
+        @Override
+        protected int fail(Throwable failure) {
+            return failure instanceof MalformedTextException
+                    ? console.failed(plan + ": " + failure.getMessage())
+                    : super.fail(failure);
+        }
+    }
+
+    /** {@code cluster apply}. */
+    @Command(name = "apply", description = "Runs a saved plan, if it still fits the cluster.")
+    public static final class Apply extends OperationCommand.Throttled {
+        @Parameters(
+                paramLabel = "FILE [HOST:PORT]",
+                arity = "1..*",
+                description = "The plan, and a node of the cluster.")
+        private List<String> words = List.of();
+
+        @Mixin
+        private final SourceLogin login = new SourceLogin();
+
+        /** The file may also come last, because the other commands take the node first. Path.of refuses HOST:PORT on Windows. */
+        private String file() {
+            return words.stream()
+                    .filter(word -> new File(word).isFile())
+                    .findFirst()
+                    .orElse(words.getFirst());
+        }
+
+        @Override
+        protected ConnectionRequest servers() {
+            List<String> seeds = new ArrayList<>(words);
+            seeds.remove(file());
+            return request(seeds).with(login.at(Optional.empty(), this));
+        }
+
+        @Override
+        protected PreviewedPlan plan(Surveyed cluster) throws IOException {
+            return PreviewedPlan.ofSaved(stillEmpty(cluster, PlanStore.load(Path.of(file()))), cluster.survey());
+        }
+
+        @Override
+        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
+            environment.logInAtSource(connection, servers(), planned.plan());
+            return super.perform(connection, planned);
+        }
+
+        /** Nodes of a cluster to be are compared with nothing else than themselves. */
+        private static Plan stillEmpty(Surveyed cluster, Plan plan) {
+            if (plan.kind() == PlanKind.CREATE) {
+                for (PlannedNode node : plan.nodes()) {
+                    NodeId id = cluster.candidates()
+                            .ask(cluster.connection().gateway().routes().reachable(node.address()), NodeAddress::host)
+                            .id();
+                    if (!id.equals(node.id())) {
+                        throw new RefusedException(
+                                PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+                    }
+                }
+            }
+            return plan;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package org.clusterarium.app.cli.operation;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.preflight.MoveRisks;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
+import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.Quantities;
+
+/**
+ * A plan, and what it was made from.
+ *
+ * @param notes for the user, such as what the plan leaves out
+ * @param found what the slots that move hold
+ * @param pace at which its keys will move
+ */
+public record PreviewedPlan(
+        Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
+    public PreviewedPlan {
+        notes = List.copyOf(notes);
+    }
+
+    PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes) {
+        this(plan, survey, notes, MoveContents.UNKNOWN, OperationPace.FULL);
+    }
+
+    /** A plan from a file, which may have been carried out before. */
+    static PreviewedPlan ofSaved(Plan saved, ClusterSurvey survey) {
+        Plan plan = saved.unlessArrived(survey.picture().topology());
+        boolean isDone = plan.isEmpty() && !saved.isEmpty();
+        return new PreviewedPlan(
+                plan, survey, isDone ? List.of("All slots of this plan are where it would bring them") : List.of());
+    }
+
+    private PreviewedPlan with(MoveContents contents) {
+        return new PreviewedPlan(plan, survey, notes, contents, pace);
+    }
+
+    PreviewedPlan at(OperationPace chosen) {
+        return new PreviewedPlan(plan, survey, notes, found, chosen);
+    }
+
+    PlanPreview preview() {
+        MoveRates usual = MoveRates.DEFAULT;
+        MoveRates rates = pace.isLimited() ? usual.limitedTo(pace.keysPerSecond()) : usual;
+        SlotSet byServers = found.risks().stream()
+                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return PlanPreview.of(plan, found.in(survey.picture()), rates, byServers)
+                .with(found);
+    }
+
+    /** The deployment before the plan. */
+    ClusterTopology topology() {
+        return survey.picture().topology();
+    }
+
+    /** With what the slots that move hold. This reads their keys. */
+    PreviewedPlan measured(OperationContext context, Console console) {
+        return with(MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
+    }
+
+    /** Only with the risk that the chosen pace does not hold, for users who do not wait for a preview. */
+    PreviewedPlan withPaceRisk(OperationContext context) {
+        if (!pace.isLimited() || plan.moves().isEmpty()) {
+            return this;
+        }
+        return with(MoveContents.ofRisks(
+                MoveRisks.ofPace(context, plan, topology()).stream().toList()));
+    }
+
+    /** Refuses a plan that does this harm. Only {@code --yes} needs that: other users see the harm among the risks of the plan. */
+    void requireNo(Harm harm, ClusterGateway gateway) {
+        for (Risk risk : preview().risks()) {
+            if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {
+                if (risk instanceof Risk.Memory memory && !plan.moves().isEmpty()) {
+                    requireNoEviction(memory, gateway);
+                } else {
+                    throw refused(risk, harm);
+                }
+            }
+        }
+    }
+
+    /** A target that does not evict loses no key. Its keys are measured before the move, which is more exact than the plan's estimate. */
+    private void requireNoEviction(Risk.Memory memory, ClusterGateway gateway) {
+        NodeAddress target = topology().node(memory.target()).orElseThrow().address();
+        InfoReply info = InfoReply.of(gateway.ask(target, NodeCommand.of("INFO", "memory")));
+        if (!info.text("maxmemory_policy").orElse("noeviction").equals("noeviction")) {
+            long used = survey.picture().factsOf(memory.target()).usedMemoryBytes();
+            long room = Math.max(0, memory.maxMemoryBytes() - used) >> 20;
+            long arriving = Math.ceilDiv(memory.usedBytesAfter() - used, 1 << 20);
+            throw refused("--evict", PlanObstacle.TARGET_EVICTS, memory.target(), room, arriving);
+        }
+    }
+
+    private static RefusedException refused(Risk risk, Harm harm) {
+        return switch (risk) {
+            case Risk.WritesStop stop ->
+                refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
+            case Risk.KeysMissing lack ->
+                refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
+            case Risk.Memory(var heir, var used, var most, var guess) ->
+                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
+            case Risk.Setting set
+            when harm == Harm.EVICT -> refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
+            case Risk.Setting set ->
+                refused("--stop-writes", PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
+            default -> throw new IllegalArgumentException("No option accepts this risk: " + risk);
+        };
+    }
+
+    /** @param option that does it all the same */
+    private static RefusedException refused(String option, PlanObstacle what, Object... facts) {
+        RefusedException refused = new RefusedException(what, facts);
+        String message = String.valueOf(refused.getMessage());
+        return new RefusedException(
+                message + (message.endsWith(".") ? "" : ".") + " Nothing was changed; " + option
+                        + " does it all the same.",
+                refused.reason());
+    }
+
+    /** Tells the user that keys are still being measured. */
+    private static final class KeyProgress implements SurveyProgress {
+        private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+        private final Console console;
+        private final Quantities quantities = new Quantities(Locale.ENGLISH);
+        private long toldNanos = System.nanoTime();
+
+        KeyProgress(Console console) {
+            this.console = console;
+        }
+
+        @Override
+        public synchronized void reached(Counts counts) {
+            long now = System.nanoTime();
+            if (now - toldNanos > PAUSE_NANOS) {
+                toldNanos = now;
+                console.note("Checking the keys that would move: " + quantities.count(counts.questions()) + " so far.");
+            }
+        }
+
+        @Override
+        public boolean isWanted() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package org.clusterarium.app.cli.operation;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.views.words.PlanWords;
+
+/** Tells what is left of an operation that was not brought to its end. */
+final class RecoveryReport {
+    private final Console console;
+    private final PlanWords words;
+    private final PlainNames names;
+    private final String seed;
+
+    RecoveryReport(Console console, ClusterTopology now) {
+        this.console = console;
+        this.words = PlanWords.ofAddresses(now, Locale.ENGLISH);
+        this.names = new PlainNames(now, List.of());
+        this.seed = now.nodes().stream()
+                .filter(ClusterNode::isUsable)
+                .map(node -> node.address().hostAndPort())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** No operation was left; returns 1 if a journal could not be read, because then it is unknown. */
+    int nothing(List<Path> unreadable) {
+        console.tell(() -> new NothingDocument(unreadable.isEmpty(), unreadable), () -> {
+            if (unreadable.isEmpty()) {
+                console.println("Nothing is left to do: every operation on this cluster was brought to its end.");
+            }
+        });
+        return unreadable.isEmpty() ? 0 : 1;
+    }
+
+    /** Journals that cannot be read do no harm any more; returns 0. */
+    int putAside(List<Path> unreadable) {
+        console.tell(() -> new PutAsideDocument(true, unreadable), () -> {
+            unreadable.forEach(path -> console.println("Put aside: " + path.getFileName()));
+            console.println("clusterarium cluster check " + seed + " tells whether slots were left open.");
+        });
+        return 0;
+    }
+
+    /** What each step needs; returns 1 if something is left to do. */
+    int tell(Recovery recovery, Path journal, boolean isInUse) {
+        console.tell(() -> document(recovery, journal, isInUse), () -> {
+            console.println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
+            recovery.steps().stream()
+                    .filter(advice -> advice.verdict() != StepAdvice.Verdict.ALREADY_DONE)
+                    .forEach(advice -> console.println(verdict(advice) + ": " + words.step(advice.resumeAs())
+                            + advice.reason().map(why -> ": " + told(why)).orElse("")));
+            warn(recovery.left());
+        });
+        return recovery.isComplete() ? 0 : 1;
+    }
+
+    private static String verdict(StepAdvice advice) {
+        return switch (advice.verdict()) {
+            case ALREADY_DONE -> "Done";
+            case TO_DO -> "To do";
+            case TO_COMPLETE -> "Half done, to be completed";
+            case NOT_NEEDED -> "Not needed any more";
+            case BLOCKED -> "[ERR] Cannot go on";
+        };
+    }
+
+    /** It counts as cancelled now; returns 1 if something stays half done, with the way to mend it. */
+    int left(List<Reason> left, Path journal) {
+        console.tell(
+                () -> new AbandonedDocument(
+                        left.isEmpty(), journal, left.stream().map(this::told).toList(), OperationPhase.CANCELLED),
+                () -> {
+                    warn(left);
+                    // a node that no member knows any more is out of the reach of a repair
+                    boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
+                    console.println(
+                            left.isEmpty()
+                                    ? "The operation counts as cancelled; nothing is half done."
+                                    : "The operation counts as cancelled, and this stays as it is."
+                                            + (canFix ? " clusterarium cluster fix " + seed + " repairs it." : ""));
+                });
+        return left.isEmpty() ? 0 : 1;
+    }
+
+    private void warn(List<Reason> left) {
+        left.forEach(reason -> console.println("[WARNING] " + told(reason)));
+    }
+
+    /** With nodes named as a person names them. */
+    private String told(Reason reason) {
+        return names.in(reason.text());
+    }
+
+    private Document document(Recovery recovery, Path journal, boolean isInUse) {
+        return new Document(
+                recovery.isComplete(),
+                journal,
+                recovery.left().stream().map(this::told).toList(),
+                recovery.irreversible().stream().map(words::step).toList(),
+                isInUse,
+                recovery.canResume(),
+                recovery.steps().stream()
+                        .map(one -> new Step(
+                                one.step().number(),
+                                one.verdict(),
+                                one.reason().map(this::told).orElse("")))
+                        .toList());
+    }
+
+    record Document(
+            boolean ok,
+            Path journal,
+            List<String> left,
+            List<String> irreversible,
+            boolean inUse,
+            boolean canResume,
+            List<Step> steps) {}
+
+    record Step(int step, StepAdvice.Verdict verdict, String reason) {}
+
+    record NothingDocument(boolean ok, List<Path> unreadable) {}
+
+    record PutAsideDocument(boolean ok, List<Path> putAside) {}
+
+    record AbandonedDocument(boolean ok, Path journal, List<String> left, OperationPhase phase) {}
+}

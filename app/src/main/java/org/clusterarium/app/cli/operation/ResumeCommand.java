@@ -1,0 +1,213 @@
+package org.clusterarium.app.cli.operation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.cli.base.SourceLogin;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.views.words.PlanWords;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code cluster resume}. */
+@Command(
+        name = "resume",
+        description = "Continues an interrupted operation. First it compares the journal with the cluster.")
+public final class ResumeCommand extends ServerCommand {
+    @Mixin
+    private final Seeds seeds = new Seeds();
+
+    @ArgGroup(exclusive = true)
+    private @Nullable EndingOptions routes;
+
+    @Option(
+            names = "--dry-run",
+            description = "Only show what is left to do, or with --roll-back what would be undone.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"--replace", "--cluster-replace"},
+            description = {
+                "Overwrite keys that the target already has. Needed after BUSYKEY.",
+                "Keys that only the target has become visible again."
+            })
+    private boolean replace;
+
+    @Option(
+            names = {"--yes", "--cluster-yes"},
+            description = "Accepted for scripts. This command never asks.")
+    @SuppressWarnings("UnusedVariable")
+    private boolean yes;
+
+    @Mixin
+    private final OperationCommand.Pace pace = new OperationCommand.Pace();
+
+    @Mixin
+    private final SourceLogin login = new SourceLogin();
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    /** Returns 1 if something is left to do. */
+    @Override
+    protected int run() throws IOException {
+        boolean rollsBack = routes != null && routes.rollBack;
+        boolean leaves = routes != null && routes.leave && !dryRun;
+        ConnectionRequest request = request(seeds.all).with(login.at(Optional.empty(), this));
+        Connection connection =
+                connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
+        connection.troubleTexts().forEach(console::complain);
+        OperationJournals journals = environment.journals(console::complain);
+        List<NodeView> views = connection.views();
+        ClusterTopology now = MergedView.of(views);
+        List<Path> open = journals.unfinished(now);
+        RecoveryReport recoveries = new RecoveryReport(console, now);
+        if (open.isEmpty()) {
+            List<Path> aside = leaves ? journals.leaveUnreadable() : List.of();
+            return aside.isEmpty() ? recoveries.nothing(journals.unreadable()) : recoveries.putAside(aside);
+        }
+        Path path = open.get(0);
+        // a Sentinel may have to be logged in at differently
+        connection.sentinels();
+        if (dryRun && !rollsBack) {
+            return recoveries.tell(
+                    RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
+        }
+        if (dryRun) {
+            Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
+            complainOfLasting(recovery, now);
+            new PlanReport(console, recovery.wayBack(), now).steps();
+            return recovery.wayBack().isEmpty() ? 0 : 1;
+        }
+        environment.logInAtSource(
+                connection, request, OperationRun.left(path).operation().plan());
+        RunnerOptions usual = RunnerOptions.DEFAULT;
+        RunnerOptions options = usual.withMove(usual.move().withReplace(replace));
+        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
+        try (OperationRun run =
+                OperationRun.reopen(connection.context(environment.backups()), path, options, pace.pace, report)) {
+            if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
+                run.setPace(pace.pace);
+            }
+            if (leaves) {
+                return leave(run, run.settle(views));
+            }
+            return orLeave(() -> rollsBack
+                    ? rollBack(connection, run, run.settle(views))
+                    : report.follow(connection, run, () -> OperationReport.settled(run, run.resume(views))));
+        }
+    }
+
+    /** One way to end an operation that was left; returns the exit status. */
+    private interface Ending {
+        int go() throws IOException;
+    }
+
+    /** A node that is gone for good closes both ways, and would keep the cluster from every other operation. */
+    private static int orLeave(Ending way) throws IOException {
+        try {
+            return way.go();
+        } catch (RefusedException refused) {
+            throw new RefusedException(
+                    refused.getMessage() + (String.valueOf(refused.getMessage()).endsWith(".") ? "" : ".")
+                            + " If that cannot be mended, cluster resume --leave ends the operation as it stands.",
+                    refused.reason());
+        }
+    }
+
+    private int leave(OperationRun run, List<NodeView> views) throws IOException {
+        return new RecoveryReport(console, MergedView.of(views)).left(run.leave(views), run.journal());
+    }
+
+    private int rollBack(Connection connection, OperationRun run, List<NodeView> views) throws IOException {
+        ClusterTopology now = MergedView.of(views);
+        Recovery recovery = run.recovery(views);
+        complainOfLasting(recovery, now);
+        if (recovery.wayBack().isEmpty()) {
+            return leave(run, views);
+        }
+        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
+        try (OperationRun back = run.wayBack(environment.journals(console::complain), recovery, now, report)) {
+            int end = report.follow(connection, back, () -> back.run(now));
+            if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
+                new ServerVersions(connection.again().answers()).afterRollBack().forEach(console::println);
+            }
+            return end;
+        }
+    }
+
+    private void complainOfLasting(Recovery recovery, ClusterTopology now) {
+        PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
+        recovery.irreversible().forEach(lost -> console.complain("no way back: " + words.step(lost)));
+    }
+
+    /** Which versions the servers of a deployment run. A plan changes roles, never versions. */
+    record ServerVersions(List<NodeObservation> answers) {
+        /** What a person must know who has taken an upgrade back. */
+        List<String> afterRollBack() {
+            Map<String, List<NodeObservation>> byVersion = answers.stream()
+                    .filter(answer -> !answer.info().version().isEmpty())
+                    .collect(Collectors.groupingBy(
+                            answer -> answer.info().version(), TreeMap::new, Collectors.toList()));
+            if (byVersion.size() < 2) {
+                return List.of();
+            }
+            List<String> lines = new ArrayList<>();
+            lines.add("[NOTE] The roles are as before. The versions stay: "
+                    + byVersion.entrySet().stream()
+                            .map(one -> ReportedVersion.words(one.getKey()) + " runs on "
+                                    + one.getValue().stream()
+                                            .map(answer -> answer.address().hostAndPort())
+                                            .collect(Collectors.joining(", ")))
+                            .collect(Collectors.joining("; "))
+                    + ".");
+            for (String old : byVersion.keySet()) {
+                byVersion.forEach((other, servers) -> servers.stream()
+                        .filter(server -> server.info().master() && !RdbVersions.canCopy(old, other))
+                        .forEach(master ->
+                                lines.add("[WARNING] " + master.address().hostAndPort() + " is a master with "
+                                        + ReportedVersion.words(other) + ", whose data " + ReportedVersion.words(old)
+                                        + " cannot read. There is no way back to the old version there.")));
+            }
+            return lines;
+        }
+    }
+
+    /** At most one of them. */
+    static final class EndingOptions {
+        @Option(names = "--roll-back", description = "Undo the operation instead.")
+        private boolean rollBack;
+
+        @Option(
+                names = "--leave",
+                description = "Mark the operation as cancelled. Only copies of keys that did not move are deleted.")
+        private boolean leave;
+    }
+}

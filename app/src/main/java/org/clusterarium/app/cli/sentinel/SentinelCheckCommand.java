@@ -1,0 +1,131 @@
+package org.clusterarium.app.cli.sentinel;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.app.cli.base.HealthReport;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionFactory;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.SettledCheck;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.plan.StoredFacts;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.views.words.FindingWords;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code sentinel check}. */
+@Command(
+        name = "check",
+        description = {
+            "Checks whether the Sentinels could fail over now, and finds what prevents it.",
+            "Exit codes: 0 healthy, 1 outage, 3 a server did not answer, 4 at risk."
+        })
+public final class SentinelCheckCommand extends ServerCommand {
+    @Mixin
+    private final Seeds seeds = new Seeds();
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    @Option(names = "--files", description = "Also test whether each Sentinel can write its configuration file.")
+    private boolean files;
+
+    @Mixin
+    private final HealthReport.AcceptedRisks accepted = new HealthReport.AcceptedRisks();
+
+    @Override
+    protected int run() throws IOException {
+        ConnectionRequest request = request(seeds.all);
+        SettledCheck check = SettledCheck.ofSentinels(
+                connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name));
+        Connection connection = check.connection();
+        HealthEvidence evidence = check.evidence();
+        if (files) {
+            evidence.withUnwritableFiles(unwritable(connection, check.sentinels()));
+        }
+        SentinelStatus status = new SentinelStatus(check.sentinels(), console);
+        ClusterTopology servers = connection.views().isEmpty() ? ClusterTopology.EMPTY : connection.topology();
+        evidence.with(new StoredFacts(
+                StoredFactsReader.openJournals(environment.journals(console::complain), servers), List.of()));
+        FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
+        HealthReport report = HealthReport.of(
+                HealthRules.findings(evidence),
+                connection.troubles(),
+                servers,
+                connection.gateway().routes(),
+                environment.settings(request).allowance().with(accepted.kinds),
+                words);
+        console.tell(
+                () -> status.document(report.document(finding -> new HealthReport.SlotSetDetails(Optional.empty()))),
+                () -> report.print(console, status::print, "The Sentinels would replace every master that dies."));
+        return report.exitCode();
+    }
+
+    @Override
+    protected int fail(Throwable failure) {
+        super.fail(failure);
+        return HealthReport.UNKNOWN;
+    }
+
+    /** A Sentinel must answer, but no server needs to. */
+    private static Connection connect(
+            ServerCommand command, ConnectionRequest request, ConnectionMode mode, String confirmation)
+            throws IOException {
+        Connection connection = command.connect(
+                request, new ConnectionFactory.Options(mode, GatewayLimits.REMOTE, confirmation, false));
+        if (connection.watching().ofSeeds().isEmpty() && connection.sentinels().isEmpty()) {
+            throw new IOException(
+                    "No Sentinel was found, neither at the given address nor among the clients of the servers.");
+        }
+        return connection;
+    }
+
+    /** Lets each Sentinel write its file, and returns the errors. */
+    private static Map<NodeId, String> unwritable(Connection connection, SentinelReports reports) {
+        Map<NodeId, String> errors = new LinkedHashMap<>();
+        for (SentinelReport sentinel : reports.all()) {
+            if (sentinel.answers()) {
+                NodeReply reply =
+                        connection.gateway().ask(sentinel.address(), NodeCommand.of("SENTINEL", "FLUSHCONFIG"));
+                if (reply instanceof NodeReply.Error refused) {
+                    errors.put(sentinel.key(), refused.message());
+                }
+            }
+        }
+        return errors;
+    }
+
+    /** {@code sentinel info}. */
+    @Command(
+            name = "info",
+            description = "Says for each master whether the Sentinels would replace it, and what each Sentinel thinks.")
+    public static final class Info extends ServerCommand {
+        @Mixin
+        private final Seeds seeds = new Seeds();
+
+        @Override
+        protected int run() throws IOException {
+            Connection connection = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
+            SentinelStatus status =
+                    new SentinelStatus(SettledCheck.once(connection).sentinels(), console);
+            console.tell(() -> status.document(null), status::print);
+            return 0;
+        }
+    }
+}

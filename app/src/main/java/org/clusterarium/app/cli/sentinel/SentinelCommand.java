@@ -1,0 +1,263 @@
+package org.clusterarium.app.cli.sentinel;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.cli.operation.OperationCommand;
+import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.topology.NodeAddress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Base of the commands that change all Sentinels. Their arguments are addresses to ask, then what the command itself needs. */
+public abstract class SentinelCommand extends OperationCommand {
+    private static final String MASTER_BEHIND_ADDRESS =
+            "The address of a Sentinel or server, then the name of the master";
+
+    abstract List<String> words();
+
+    abstract Plan steps(Surveyed cluster);
+
+    /** Addresses have a colon. There are none if an option names the server. */
+    private List<String> seeds() {
+        return words().stream()
+                .takeWhile(word -> !isNamed() && word.contains(":"))
+                .toList();
+    }
+
+    /** The words after the addresses. */
+    final List<String> rest() {
+        return words().subList(seeds().size(), words().size());
+    }
+
+    @Override
+    protected ConnectionRequest servers() {
+        return request(seeds());
+    }
+
+    @Override
+    protected Connection open(ConnectionRequest request) throws IOException {
+        Connection connection = connect(request, false);
+        connection.watching().ofSeeds();
+        connection.requireOneCluster();
+        return connection;
+    }
+
+    @Override
+    protected final PreviewedPlan plan(Surveyed cluster) {
+        return cluster.with(steps(cluster), silentSentinels(cluster));
+    }
+
+    private static List<String> silentSentinels(Surveyed cluster) {
+        return cluster.picture().watching().reports().all().stream()
+                .filter(sentinel -> !sentinel.answers())
+                .map(sentinel -> "Sentinel " + sentinel.address().hostAndPort()
+                        + " does not answer and is not changed; repeat this when it is back")
+                .toList();
+    }
+
+    /** The only master needs not be named. */
+    final String master(Surveyed cluster) {
+        List<String> all = cluster.picture().watching().reports().masterNames();
+        return rest().stream().findFirst().orElseGet(() -> {
+            if (all.size() != 1) {
+                throw new RefusedException(
+                        PlanObstacle.MASTER_UNNAMED, all.isEmpty() ? "none" : String.join(", ", all));
+            }
+            return all.get(0);
+        });
+    }
+
+    /** A master that may be left out if it is the only one. */
+    static final class WatchedMaster {
+        @Parameters(
+                paramLabel = "[HOST:PORT] [MASTER]",
+                arity = "0..*",
+                description = MASTER_BEHIND_ADDRESS + ", unless it is the only one.")
+        private List<String> words = List.of();
+    }
+
+    /** {@code sentinel failover}. */
+    @Command(
+            name = "failover",
+            description =
+                    "Lets the Sentinels promote a replica. If the master is running Redis 6.2 or newer, no write is lost.")
+    public static final class Failover extends SentinelCommand {
+        @Mixin
+        private final WatchedMaster watched = new WatchedMaster();
+
+        @Option(
+                names = "--to",
+                paramLabel = "HOST:PORT",
+                description = "The replica to promote (default: the choice of the Sentinels).")
+        private Optional<String> replica = Optional.empty();
+
+        @Override
+        List<String> words() {
+            return watched.words;
+        }
+
+        @Override
+        Plan steps(Surveyed cluster) {
+            return SentinelPlanner.failOver(cluster.picture(), master(cluster), replica.map(cluster::node));
+        }
+    }
+
+    /** {@code sentinel reset}. */
+    @Command(
+            name = "reset",
+            description = {
+                "Removes dead replicas and Sentinels from the lists of all Sentinels.",
+                "Dead Sentinels count when a leader is elected."
+            })
+    public static final class Reset extends SentinelCommand {
+        @Mixin
+        private final WatchedMaster watched = new WatchedMaster();
+
+        @Option(
+                names = "--forget-servers",
+                description =
+                        "With --yes, also forget servers that are down and would start again as masters. Use it if they are gone for good.")
+        private boolean forgetsServers;
+
+        @Override
+        List<String> words() {
+            return watched.words;
+        }
+
+        @Override
+        protected Set<PlanObstacle> accepted() {
+            Set<PlanObstacle> accepted = super.accepted();
+            if (forgetsServers) {
+                accepted.add(PlanObstacle.SERVER_FORGOTTEN);
+            }
+            return accepted;
+        }
+
+        @Override
+        Plan steps(Surveyed cluster) {
+            return SentinelPlanner.forgetDead(cluster.picture(), master(cluster));
+        }
+    }
+
+    /** {@code sentinel remove}. */
+    @Command(name = "remove", description = "Removes a master from all Sentinels.")
+    public static final class Remove extends SentinelCommand {
+        @Mixin
+        private final WatchedMaster watched = new WatchedMaster();
+
+        @Override
+        List<String> words() {
+            return watched.words;
+        }
+
+        @Override
+        Plan steps(Surveyed cluster) {
+            return SentinelPlanner.remove(cluster.picture(), master(cluster));
+        }
+    }
+
+    /** {@code sentinel monitor}. */
+    @Command(name = "monitor", description = "Adds a master to all Sentinels.")
+    public static final class Monitor extends SentinelCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] MASTER HOST:PORT QUORUM",
+                arity = "0..*",
+                description = "The address of a Sentinel. Then the name of the master, its address, and the quorum.")
+        private List<String> words = List.of();
+
+        @Override
+        List<String> words() {
+            return words;
+        }
+
+        @Override
+        protected ConnectionRequest servers() {
+            if (rest().size() != 3 || !rest().get(2).matches("[0-9]{1,9}")) {
+                throw bad("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
+            }
+            server();
+            return super.servers();
+        }
+
+        private NodeAddress server() {
+            return address(rest().get(1));
+        }
+
+        @Override
+        protected Connection open(ConnectionRequest request) throws IOException {
+            Connection connection = super.open(request);
+            // Sentinels that watch nothing know no server
+            Connection atMaster = connection.views().isEmpty() ? connection.at(server()) : connection;
+            if (atMaster.views().isEmpty()) {
+                throw new RefusedException(
+                        PlanObstacle.SILENT,
+                        server().hostAndPort(),
+                        connection.ask(server(), "PING").complaint());
+            }
+            return atMaster;
+        }
+
+        @Override
+        Plan steps(Surveyed cluster) {
+            return SentinelPlanner.monitor(
+                    cluster.picture(),
+                    rest().get(0),
+                    livingMaster(cluster.connection(), server()),
+                    Integer.parseInt(rest().get(2)));
+        }
+
+        /** Sentinels would take any address. */
+        private static NodeAddress livingMaster(Connection connection, NodeAddress server) {
+            NodeReply role = connection.ask(server, "INFO", "replication");
+            if (role instanceof NodeReply.Unreachable silent) {
+                throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
+            }
+            InfoReply told = InfoReply.of(role);
+            told.text("master_host").ifPresent(host -> {
+                String master = host + ":" + told.text("master_port").orElse("");
+                throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);
+            });
+            return server;
+        }
+    }
+
+    /** {@code sentinel set}. */
+    @Command(name = "set", description = "Sets an option on all Sentinels, such as quorum or down-after-milliseconds.")
+    public static final class SetOption extends SentinelCommand {
+        @Parameters(
+                paramLabel = "[HOST:PORT] MASTER OPTION VALUE",
+                arity = "0..*",
+                description = MASTER_BEHIND_ADDRESS + ", the option and its value.")
+        private List<String> words = List.of();
+
+        @Override
+        List<String> words() {
+            return words;
+        }
+
+        @Override
+        protected ConnectionRequest servers() {
+            if (rest().size() != 3) {
+                throw bad("A name, an option and a value are needed, such as mymaster quorum 2.");
+            }
+            return super.servers();
+        }
+
+        @Override
+        Plan steps(Surveyed cluster) {
+            return SentinelPlanner.set(cluster.picture(), rest().get(0), rest().get(1), rest().get(2));
+        }
+    }
+}

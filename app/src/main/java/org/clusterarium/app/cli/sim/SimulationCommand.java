@@ -1,0 +1,178 @@
+package org.clusterarium.app.cli.sim;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.cli.lab.LabArguments;
+import org.clusterarium.app.engine.monitor.lab.RunCopy;
+import org.clusterarium.app.engine.monitor.lab.TwinMaker;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.storage.RecordingStore;
+import org.clusterarium.app.launch.FileKind;
+import org.clusterarium.app.launch.StoryEntry;
+import org.clusterarium.app.launch.WindowLauncher;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.observe.SnapshotAssembler;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.ScenarioText;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.simulator.virtual.VirtualRun;
+import org.clusterarium.views.chaos.StoryFormatter;
+import org.clusterarium.views.chaos.StorySentence;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Base of the commands that simulate a copy of a deployment, a saved simulation, or a new cluster. */
+public abstract class SimulationCommand extends ServerCommand {
+    private static final String FIRST_WORD = "clusterarium-simulation";
+
+    private static final int PINGS = 10;
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST:PORT|FILE",
+            description =
+                    "Copy this deployment, or open a saved simulation or recording. Without it, a new cluster is simulated.")
+    private @Nullable String from;
+
+    @Option(names = "--seed", paramLabel = "S", description = "Seed for all random choices (default 1).")
+    private @Nullable Long seed;
+
+    @Mixin
+    private final LabArguments shape = new LabArguments();
+
+    /**
+     * The scenario that the options name.
+     *
+     * @param repeatsFaults whether the faults of a recording happen again; otherwise the copy begins at its end
+     */
+    final Scenario scenario(boolean repeatsFaults) throws IOException {
+        // Path.of refuses HOST:PORT on Windows
+        Optional<String> text =
+                Optional.ofNullable(from).filter(name -> name.startsWith(FIRST_WORD) || new File(name).canRead());
+        if (from != null && text.isEmpty() && !from.contains("://") && from.contains("/")) {
+            throw bad("There is no file " + from + ".");
+        }
+        Optional<ConnectionRequest> cluster =
+                requestIfNamed(from == null || text.isPresent() ? List.of() : List.of(from));
+        LabOptions lab = checked(shape::options);
+        Scenario scenario = text.isPresent()
+                ? read(text.get(), repeatsFaults)
+                : cluster.isPresent() ? copy(connect(cluster.get(), ConnectionMode.OBSERVE, "")) : Scenario.of(lab, 1);
+        // the simulation may run for long
+        close();
+        return seed == null ? scenario : scenario.withSeed(seed);
+    }
+
+    private static Scenario read(String text, boolean repeatsFaults) throws IOException {
+        if (text.contains(";") || !new File(text).isFile()) {
+            return ScenarioText.read(text);
+        }
+        Path file = Path.of(text);
+        if (FileKind.RECORDING.isNameOf(file)) {
+            Recording recording = RecordingStore.load(file);
+            Function<DeploymentSnapshot, Scenario> copy = moment -> TwinMaker.of(moment, Map.of(), LongStream.empty());
+            return repeatsFaults
+                    ? RunCopy.of(recording.timeline(), copy)
+                    : copy.apply(recording.timeline().snapshotAt(recording.toMicros()));
+        }
+        return ScenarioText.read(Files.readString(file));
+    }
+
+    private static Scenario copy(Connection connection) {
+        DeploymentSnapshot seen = SentinelViews.withSentinels(
+                SnapshotAssembler.assemble(
+                        DeploymentSnapshot.EMPTY, connection.answers(), Surroundings.REMOTE, WallClock.micros()),
+                connection.sentinels());
+        return TwinMaker.of(seen, connection.survey(Set.of()).observation().configuration(), roundTrips(connection));
+    }
+
+    private static LongStream roundTrips(Connection connection) {
+        LongStream.Builder micros = LongStream.builder();
+        for (NodeObservation node : connection.answers()) {
+            for (int i = 0; i < PINGS; i++) {
+                long start = System.nanoTime();
+                connection.ask(node.address(), "PING");
+                micros.add((System.nanoTime() - start) / 1_000);
+            }
+        }
+        return micros.build();
+    }
+
+    /** {@code sim show}. */
+    @Command(name = "show", description = "Opens a simulation in the window.")
+    public static final class Show extends SimulationCommand {
+
+        @Override
+        protected int run() throws IOException {
+            WindowLauncher window = WindowLauncher.load();
+            return window.hasDisplay(environment)
+                    ? window.open(environment, console, scenario(false))
+                    : console.failed("There is no display to show the simulation on; sim replay needs none.");
+        }
+    }
+
+    /** {@code sim replay}. */
+    @Command(name = "replay", description = "Runs a saved simulation without a window, and prints what happens.")
+    public static final class Replay extends SimulationCommand {
+        @Option(
+                names = "--duration",
+                paramLabel = "SECONDS",
+                defaultValue = "30",
+                description = "Simulated seconds after the last saved event (default ${DEFAULT-VALUE}).")
+        private int seconds;
+
+        /** The hash of the trace lets the user compare two runs. */
+        @Override
+        protected int run() throws IOException {
+            if (seconds < 0) {
+                throw bad("The duration must not be negative: " + seconds);
+            }
+            Scenario scenario = scenario(false);
+            long until = TimeUnit.SECONDS.toMicros(seconds)
+                    + (scenario.moments().isEmpty()
+                            ? 0
+                            : scenario.moments().getLast().atMicros());
+            VirtualLab lab = VirtualLab.form(new VirtualLab.Options("replay", scenario));
+            lab.runTo(until);
+            List<StorySentence> story = new StoryFormatter(Locale.ENGLISH)
+                    .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest(), lab.timeline());
+            String trace = VirtualRun.trace(scenario, until);
+            ProbeReport writes = lab.latest().probe();
+            console.tell(
+                    () -> new Document(StoryEntry.of(story), writes.acknowledged(), writes.refused(), trace), () -> {
+                        story.forEach(sentence ->
+                                console.printf("%8.3f s  %s%n", sentence.sinceFaultMicros() / 1e6, sentence.text()));
+
+                        console.printf(
+                                "%d writes were acknowledged, %d refused.%n", writes.acknowledged(), writes.refused());
+                        console.println("trace " + trace);
+                    });
+            return 0;
+        }
+    }
+
+    record Document(List<StoryEntry> story, long acknowledged, long refused, String traceHash) {}
+}

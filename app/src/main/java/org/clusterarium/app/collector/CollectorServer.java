@@ -1,0 +1,103 @@
+package org.clusterarium.app.collector;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.clusterarium.app.engine.history.CollectorHistory;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.text.MalformedTextException;
+
+/**
+ * What {@code clusterarium watch} serves over HTTP. Every client that reaches the port can read {@code /metrics}. The history is only for clients on the
+ * same machine, and so for SSH tunnels. Nothing can be changed here.
+ */
+public final class CollectorServer implements AutoCloseable {
+    private static final int LONGEST_REQUEST = 16_384;
+    private static final Pattern LOOPBACK_NAME = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newFixedThreadPool(
+            4, Thread.ofPlatform().name("collector-http").daemon().factory());
+    private final Supplier<String> metrics;
+    private final History history;
+
+    /**
+     * Begins to listen.
+     *
+     * @param metrics makes the answer to {@code /metrics}; may block
+     * @throws IOException if the address is in use, or not one of this machine
+     */
+    public CollectorServer(InetSocketAddress address, Supplier<String> metrics, History history) throws IOException {
+        this.metrics = metrics;
+        this.history = history;
+        server = HttpServer.create(address, 0);
+        server.createContext("/", this::handle);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    /** With the port that the system chose, if 0 was asked for. */
+    public InetSocketAddress address() {
+        return server.getAddress();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            if (path.equals("/metrics")) {
+                answer(exchange, HttpURLConnection.HTTP_OK, metrics.get());
+            } else if (!path.equals(CollectorHistory.PATH)) {
+                answer(exchange, HttpURLConnection.HTTP_NOT_FOUND, "The figures are at /metrics.\n");
+            } else if (isLocal(exchange)) {
+                answerHistory(exchange);
+            } else {
+                answer(exchange, HttpURLConnection.HTTP_FORBIDDEN, "Read the history through SSH.\n");
+            }
+        }
+    }
+
+    /** A web page in a local browser comes from the same machine, but names another host or an origin. */
+    private static boolean isLocal(HttpExchange exchange) {
+        String host = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Host"), "");
+        return exchange.getRemoteAddress().getAddress().isLoopbackAddress()
+                && LOOPBACK_NAME.matcher(host).matches()
+                && !exchange.getRequestHeaders().containsKey("Origin");
+    }
+
+    private void answerHistory(HttpExchange exchange) throws IOException {
+        String question = new String(exchange.getRequestBody().readNBytes(LONGEST_REQUEST), StandardCharsets.UTF_8);
+        int status = HttpURLConnection.HTTP_OK;
+        String text;
+        try {
+            text = CollectorHistory.answer(question, history);
+        } catch (MalformedTextException e) {
+            status = HttpURLConnection.HTTP_BAD_REQUEST;
+            text = e.getMessage() + "\n";
+        } catch (IOException e) {
+            status = HttpURLConnection.HTTP_INTERNAL_ERROR;
+            text = e.getMessage() + "\n";
+        }
+        answer(exchange, status, text);
+    }
+
+    private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+        exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

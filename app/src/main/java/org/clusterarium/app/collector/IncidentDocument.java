@@ -1,0 +1,87 @@
+package org.clusterarium.app.collector;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.health.Notification;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.WireNames;
+import org.clusterarium.views.words.IncidentWords;
+
+/** An incident as JSON, as {@code docs/json.md} describes it. */
+public record IncidentDocument(
+        String id,
+        String deployment,
+        Instant start,
+        boolean resolved,
+        HealthState worst,
+        Optional<Instant> end,
+        List<Fact> facts) {
+    /** Formats the id of an incident, which a person can type: its start in UTC. */
+    private static final DateTimeFormatter ID =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** Such as {@code 20261225-015416}. */
+    public static String id(Incident incident) {
+        return ID.format(instant(incident.startMicros()));
+    }
+
+    private static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    record Fact(String kind, Instant time, String text, Optional<Instant> until) {}
+
+    /** The answer of {@code incident list} and {@code incident show}. */
+    public record ListDocument(List<IncidentDocument> incidents) {}
+
+    /** A notification. Chat programs show its {@code text}. */
+    public record NewsDocument(
+            @JsonUnwrapped IncidentDocument incident, String event, HealthState state, String text) {}
+
+    public static ListDocument of(List<Map.Entry<String, Incident>> byDeployment, IncidentWords words) {
+        return new ListDocument(byDeployment.stream()
+                .map(one -> of(one.getKey(), one.getValue(), words))
+                .toList());
+    }
+
+    public static NewsDocument of(Notification news, IncidentWords words) {
+        return new NewsDocument(
+                of(news.deployment(), news.incident(), words),
+                news.kind().name(),
+                news.state(),
+                (words.title(news) + " " + words.summary(news.incident())).strip());
+    }
+
+    private static IncidentDocument of(String deployment, Incident incident, IncidentWords words) {
+        List<Fact> facts = new ArrayList<>();
+        for (IncidentWords.Line line : words.lines(incident)) {
+            IncidentFact fact = incident.facts().get(facts.size());
+            OptionalLong until =
+                    fact instanceof IncidentFact.Lasting lasting ? lasting.untilMicros() : OptionalLong.empty();
+            facts.add(new Fact(WireNames.of(fact), instant(fact.timeMicros()), line.text(), instant(until)));
+        }
+        return new IncidentDocument(
+                id(incident),
+                deployment,
+                instant(incident.startMicros()),
+                incident.isResolved(),
+                incident.worst(),
+                instant(incident.endMicros()),
+                facts);
+    }
+
+    private static Optional<Instant> instant(OptionalLong micros) {
+        return micros.stream().mapToObj(IncidentDocument::instant).findAny();
+    }
+}

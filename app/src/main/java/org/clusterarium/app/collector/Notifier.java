@@ -1,0 +1,140 @@
+package org.clusterarium.app.collector;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.SystemCommands;
+import org.clusterarium.app.engine.history.Http;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.storage.Json;
+import org.clusterarium.model.health.Notification;
+import org.clusterarium.model.health.Notifications;
+import org.clusterarium.views.words.IncidentWords;
+
+/** Sends notifications to the desktop, a webhook and a command. Each way has its own queue, so a dead webhook delays nothing else. */
+public final class Notifier implements AutoCloseable {
+    /** Before the second and each further try of a webhook. The network that failed for the servers may have failed for it, too. */
+    public static final List<Duration> RETRIES =
+            Stream.of(2, 10, 30, 60, 180).map(Duration::ofSeconds).toList();
+
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
+
+    private final Supplier<IncidentWords> words;
+    private final Consumer<String> complain;
+    private final List<Duration> retries;
+    private final ExecutorService desktop = queue();
+    private final ExecutorService webhook = queue();
+    private final ExecutorService command = queue();
+
+    /** Sends on one way. */
+    @FunctionalInterface
+    private interface Delivery {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * @param words in the language of the moment
+     * @param retries pauses between the tries of a webhook
+     * @param complain is told on another thread what did not arrive
+     */
+    public Notifier(Supplier<IncidentWords> words, List<Duration> retries, Consumer<String> complain) {
+        this.words = words;
+        this.retries = retries;
+        this.complain = complain;
+    }
+
+    private static ExecutorService queue() {
+        return Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+    }
+
+    /** Sends in the background. Never blocks. */
+    public void send(Notification news, Notifications.Channels channels) {
+        deliver(news, channels, retries).forEach(result -> result.thenAccept(problem -> problem.ifPresent(complain)));
+    }
+
+    /** Sends a test once on each way. The result says what did not arrive. */
+    public CompletionStage<List<String>> test(Notifications.Channels channels) {
+        List<CompletableFuture<Optional<String>>> results =
+                deliver(Notification.test(WallClock.micros()), channels, List.of());
+        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+                .thenApply(done ->
+                        results.stream().flatMap(one -> one.join().stream()).toList());
+    }
+
+    private List<CompletableFuture<Optional<String>>> deliver(
+            Notification news, Notifications.Channels channels, List<Duration> pauses) {
+        IncidentWords told = words.get();
+        String json = Json.write(IncidentDocument.of(news, told));
+        String title = told.title(news);
+        String summary = told.summary(news.incident());
+        List<CompletableFuture<Optional<String>>> results = new ArrayList<>();
+        if (channels.desktop()) {
+            results.add(attempt(desktop, "desktop", told, () -> SystemCommands.showOnDesktop(title, summary)));
+        }
+        if (!channels.webhook().isEmpty()) {
+            results.add(attempt(webhook, "webhook", told, () -> post(channels.webhook(), json, pauses)));
+        }
+        if (!channels.command().isEmpty()) {
+            Map<String, String> variables = Map.of(
+                    "CLUSTERARIUM_EVENT", news.kind().name(),
+                    "CLUSTERARIUM_DEPLOYMENT", news.deployment(),
+                    "CLUSTERARIUM_STATE", news.state().name(),
+                    "CLUSTERARIUM_TEXT", (title + " " + summary).strip());
+            results.add(attempt(
+                    command, "command", told, () -> SystemCommands.inShell(channels.command(), variables, json)));
+        }
+        return results;
+    }
+
+    private static CompletableFuture<Optional<String>> attempt(
+            ExecutorService queue, String way, IncidentWords told, Delivery delivery) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        delivery.run();
+                        return Optional.empty();
+                    } catch (IOException e) {
+                        return Optional.of(told.undelivered(way, String.valueOf(e.getMessage())));
+                    } catch (InterruptedException closed) {
+                        Thread.currentThread().interrupt();
+                        return Optional.empty();
+                    }
+                },
+                queue);
+    }
+
+    private static void post(String address, String json, List<Duration> pauses)
+            throws IOException, InterruptedException {
+        for (Iterator<Duration> next = pauses.iterator(); ; Thread.sleep(next.next())) {
+            try {
+                Http.post(address, "application/json", json);
+                return;
+            } catch (IOException e) {
+                boolean isFinal = e instanceof Http.StatusException refused
+                        && refused.status() < SERVER_ERROR
+                        && refused.status() != TOO_MANY_REQUESTS;
+                if (isFinal || !next.hasNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** What is still waiting is dropped. */
+    @Override
+    public void close() {
+        Stream.of(desktop, webhook, command).forEach(ExecutorService::shutdownNow);
+    }
+}

@@ -1,0 +1,38 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+
+/** Names each connection of this program, so that CLIENT LIST and the slow log show whose it is. A server that refuses the name is used all the same. */
+final class ClientName {
+    private static final String NAME = "clusterarium";
+
+    /** HELLO needs no right of an ACL, unlike CLIENT SETNAME. Servers before 7.2 do not know the second command. */
+    static final List<NodeCommand> COMMANDS = List.of(
+            NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
+
+    private static final Set<TroubleKind> TURNED_AWAY =
+            Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
+
+    private ClientName() {}
+
+    /** Whether a server has sent this error to a new connection, and closes it. */
+    static boolean turnsAway(NodeReply reply) {
+        return reply instanceof NodeReply.Error error && TURNED_AWAY.contains(TroubleKind.ofError(error.message()));
+    }
+
+    /**
+     * Reads the reply to one of {@link #COMMANDS}.
+     *
+     * @throws IOException if the connection is lost, or the server turns it away
+     */
+    static void requireServed(NodeReply reply) throws IOException {
+        if (!reply.answered() || turnsAway(reply)) {
+            NodeSecret.requireAccepted(reply);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Lets a server show every command that it gets, for a while. The connection ends with that, and the server stops. Blocks. */
+final class CommandFeed {
+    static final NodeCommand MONITOR = NodeCommand.of("MONITOR");
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private CommandFeed() {}
+
+    /** Returns what the server answers to MONITOR. */
+    static NodeReply of(GatewayOptions options, NodeAddress node, Duration most, WorkGateway.Taker taker)
+            throws IOException {
+        try (DirectSocket socket = DirectSocket.open(options, node)) {
+            NodeReply reply = socket.ask(MONITOR);
+            if (reply.isOk()) {
+                hear(socket, System.nanoTime() + most.toNanos(), taker);
+            }
+            return reply;
+        }
+    }
+
+    private static void hear(DirectSocket socket, long untilNanos, WorkGateway.Taker taker) throws IOException {
+
+        byte[] buffer = new byte[BUFFER_BYTES];
+        int read = 0;
+        long left = untilNanos - System.nanoTime();
+        while (read >= 0 && taker.take(buffer, read) && left > 0) {
+            socket.timeout(1 + TimeUnit.NANOSECONDS.toMillis(left));
+            try {
+                read = socket.read(buffer, 0, buffer.length);
+            } catch (SocketTimeoutException silence) {
+                return;
+            }
+            left = untilNanos - System.nanoTime();
+        }
+    }
+}

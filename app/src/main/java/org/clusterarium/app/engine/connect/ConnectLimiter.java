@@ -1,0 +1,84 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets only so many connections be made at the same time; the others wait for their turn. A server can list a thousand members that do not answer, and each
+ * attempt takes a file descriptor for seconds.
+ */
+final class ConnectLimiter implements AutoCloseable {
+    private final int most;
+    private final Deque<Turn<?>> waiting = new ArrayDeque<>();
+    private int underWay;
+    private boolean closed;
+
+    ConnectLimiter(int most) {
+        this.most = most;
+    }
+
+    private record Turn<T>(Supplier<CompletionStage<T>> attempt, CompletableFuture<T> result) {}
+
+    /**
+     * Begins the attempt now, or when another one is over.
+     *
+     * @param isUrgent whether it goes before all that wait
+     */
+    <T> CompletionStage<T> take(boolean isUrgent, Supplier<CompletionStage<T>> attempt) {
+        Turn<T> turn = new Turn<>(attempt, new CompletableFuture<>());
+        synchronized (this) {
+            if (closed) {
+                return CompletableFuture.failedStage(new IOException("closed"));
+            }
+            if (underWay >= most) {
+                if (isUrgent) {
+                    waiting.addFirst(turn);
+                } else {
+                    waiting.addLast(turn);
+                }
+                return turn.result();
+            }
+            underWay++;
+        }
+        begin(turn);
+        return turn.result();
+    }
+
+    private <T> void begin(Turn<T> turn) {
+        turn.attempt().get().whenComplete((made, failure) -> {
+            Turn<?> next = next();
+            if (failure == null) {
+                turn.result().complete(made);
+            } else {
+                turn.result().completeExceptionally(failure);
+            }
+            if (next != null) {
+                begin(next);
+            }
+        });
+    }
+
+    private synchronized @Nullable Turn<?> next() {
+        Turn<?> next = waiting.pollFirst();
+        underWay -= next == null ? 1 : 0;
+        return next;
+    }
+
+    /** Attempts that wait fail; what is under way goes on. */
+    @Override
+    public void close() {
+        List<Turn<?>> left;
+        synchronized (this) {
+            closed = true;
+            left = List.copyOf(waiting);
+            waiting.clear();
+        }
+        left.forEach(turn -> turn.result().completeExceptionally(new IOException("closed")));
+    }
+}

@@ -1,0 +1,344 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** A blocking connection to a server, for one thread. Any thread may close it. Only {@link ServerGateway} hands one to other packages. */
+public final class DirectSocket implements KeyWriter {
+    /** Where MIGRATE has its timeout in milliseconds. */
+    private static final int MIGRATE_TIMEOUT = 5;
+
+    private static final int PINGS = 5;
+    private static final NodeCommand PING = NodeCommand.of("PING");
+
+    private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,9}");
+
+    private final String name;
+    private final Socket socket;
+    private final InputStream in;
+    private final RespReader reader = new RespReader();
+    private long timeoutNanos;
+    private boolean forgets;
+    private long roundTripNanos;
+
+    /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
+    private boolean isGreeting;
+
+    private DirectSocket(NodeAddress node, Socket socket) throws IOException {
+        this.name = node.hostAndPort();
+        this.socket = socket;
+        this.in = socket.getInputStream();
+    }
+
+    /**
+     * Connects and logs in. Blocks.
+     *
+     * @param node where it is reached
+     */
+    static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
+        DirectSocket socket = openPipelined(options, node);
+        try {
+            // a server refuses SYNC while it has replies to send
+            socket.readGreeting();
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Connects and logs in. The replies to the client's name are read with the first other reply, which saves a round trip. */
+    private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node) throws IOException {
+        InetSocketAddress way = await(options.route(node));
+        Socket socket = new Socket();
+        try {
+            socket.setTcpNoDelay(true);
+            InetSocketAddress resolved =
+                    way.isUnresolved() ? new InetSocketAddress(way.getHostString(), way.getPort()) : way;
+            int timeout = (int) options.limits().connectTimeout().toMillis();
+            connect(socket, resolved, timeout);
+            socket.setSoTimeout(timeout);
+            DirectSocket direct =
+                    new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
+            direct.timeout(timeout);
+            direct.logIn(node, options.secrets());
+            direct.write(ClientName.COMMANDS);
+            direct.isGreeting = true;
+            return direct;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static <T> T await(CompletionStage<T> stage) throws IOException {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException failed) {
+            throw Failures.cause(failed) instanceof IOException why ? why : new IOException(failed);
+        }
+    }
+
+    private static Socket secured(Socket socket, NodeAddress node, InetSocketAddress way, GatewayOptions options)
+            throws IOException {
+        try {
+            return TlsMaterial.secured(socket, node, options.tls());
+        } catch (SocketTimeoutException e) {
+            // a server without TLS takes the greeting for the beginning of a command and waits for the rest
+            if (ProtocolProbe.speaksPlain(way, options.limits().connectTimeout())) {
+                throw new TroubleException(TroubleKind.TLS_NOT_SPOKEN, String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
+    }
+
+    private static void connect(Socket socket, InetSocketAddress address, int timeoutMillis) throws IOException {
+        try {
+            socket.connect(address, timeoutMillis);
+        } catch (SocketTimeoutException e) {
+            throw new TroubleException(TroubleKind.TIMED_OUT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void logIn(NodeAddress node, SecretSupplier secrets) throws IOException {
+        Optional<NodeSecret> usual = secrets.secretFor(node);
+        if (usual.isPresent() && secrets.isDoubtful(node)) {
+            usual.get().requireWanted(ask(PING));
+        }
+        Optional<NodeSecret> secret = await(secrets.confirmedFor(node));
+        if (secret.isPresent()) {
+            NodeSecret.requireAccepted(ask(secret.get().command()));
+        }
+    }
+
+    private void readGreeting() throws IOException {
+        if (isGreeting) {
+            isGreeting = false;
+            for (NodeCommand command : ClientName.COMMANDS) {
+                ClientName.requireServed(reply(CommandPolicy.bound(command)));
+            }
+        }
+    }
+
+    /** How long the server itself may take: MIGRATE says so, and until then its silence means nothing. */
+    static long ownMillis(NodeCommand command) {
+        if (!command.name().equals("MIGRATE")) {
+            return 0;
+        }
+        String text = command.text(MIGRATE_TIMEOUT);
+        return TIMEOUT.matcher(text).matches() ? Long.parseLong(text) : 0;
+    }
+
+    /** @param millis between two bytes, at least 1; twice that for a whole reply, and what a slow network needs for a long one */
+    public void timeout(long millis) throws IOException {
+        timeoutNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        socket.setSoTimeout((int) Math.min(Integer.MAX_VALUE, millis));
+    }
+
+    /** The way there and back, at its shortest; found out by a few questions when it is first asked for. */
+    long roundTripNanos() throws IOException {
+        long shortest = roundTripNanos == 0 ? Long.MAX_VALUE : roundTripNanos;
+        for (int i = 0; i < PINGS && roundTripNanos == 0; i++) {
+            long began = System.nanoTime();
+            ask(PING);
+            shortest = Math.min(shortest, System.nanoTime() - began);
+        }
+        roundTripNanos = shortest;
+        return shortest;
+    }
+
+    /** What the server has not taken when the connection ends, be it with this process, never reaches it. */
+    void forgetAtTheEnd() throws IOException {
+        if (!forgets) {
+            socket.setSoLinger(true, 0);
+            forgets = true;
+        }
+    }
+
+    /** Writes commands in one piece. */
+    public void write(List<NodeCommand> commands) throws IOException {
+        CommandBuffer buffer = new CommandBuffer();
+        commands.forEach(buffer::add);
+        write(buffer);
+    }
+
+    @Override
+    public void write(CommandBuffer commands) throws IOException {
+        commands.sendTo(socket.getOutputStream());
+    }
+
+    /** Sends one question about the server, and waits for its reply. */
+    public NodeReply ask(NodeCommand question) throws IOException {
+        write(List.of(question));
+        return reply();
+    }
+
+    /** The reply to a question about the server. */
+    @Override
+    public NodeReply reply() throws IOException {
+        return reply(ReplyBound.QUESTION);
+    }
+
+    /** @throws IOException also if it is no reply, exceeds the bound, or does not come in time */
+    NodeReply reply(ReplyBound bound) throws IOException {
+        readGreeting();
+        NodeReply reply = reader.next(bound);
+        long began = reply == null ? System.nanoTime() : 0;
+        for (long received = 0; reply == null; reply = reader.next(bound)) {
+            received += fill();
+            long usualNanos = received * TimeUnit.SECONDS.toNanos(1) / bound.bytesPerSecond();
+            if (System.nanoTime() - began - usualNanos > 2 * timeoutNanos) {
+                throw new SocketTimeoutException(name + " sends its answer too slowly");
+            }
+        }
+        return reply;
+    }
+
+    /** So many replies, which may hold keys and values. */
+    public List<NodeReply> replies(int count) throws IOException {
+        List<NodeReply> replies = new ArrayList<>(count);
+        while (replies.size() < count) {
+            replies.add(reply(ReplyBound.DATA));
+        }
+        return replies;
+    }
+
+    /** The next line, without its end. */
+    public String line() throws IOException {
+        String line;
+        while ((line = reader.line()) == null) {
+            fill();
+        }
+        return line;
+    }
+
+    /** Reads bytes that are no reply. Returns their number, or -1 at the end of the connection. */
+    public int read(byte[] into, int from, int length) throws IOException {
+        return reader.read(in, into, from, length);
+    }
+
+    /** Whether the server has ended a connection on which no reply is due. Takes a millisecond, and changes the timeout. */
+    private boolean hasEnded() {
+        try {
+            timeout(1);
+            fill();
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
+    private int fill() throws IOException {
+        int count = reader.fill(in);
+        if (count < 0) {
+            throw new IOException(name + " ended the connection");
+        }
+        return count;
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException alreadyClosed) {
+            // nothing is left to close
+        }
+    }
+
+    /** Makes the connection of one thread when it is first wanted, and again when it was lost. During the pause after a failure, that is the answer. */
+    static final class DirectConnector implements AutoCloseable {
+        private final GatewayOptions options;
+        private final NodeAddress node;
+        private @Nullable DirectSocket socket;
+        private @Nullable IOException lastFailure;
+        private long notBeforeNanos;
+        private boolean closed;
+
+        /** @param node where it is reached */
+        DirectConnector(GatewayOptions options, NodeAddress node) {
+            this.options = options;
+            this.node = node;
+        }
+
+        /** Blocks. Only one thread may call this. */
+        DirectSocket connection() throws IOException {
+            synchronized (this) {
+                if (closed) {
+                    throw new IOException("The connection was closed");
+                }
+                if (socket != null) {
+                    return socket;
+                }
+                if (lastFailure != null && System.nanoTime() - notBeforeNanos < 0) {
+                    throw lastFailure;
+                }
+            }
+            try {
+                return opened(DirectSocket.openPipelined(options, node));
+            } catch (IOException e) {
+                failed(e);
+                throw e;
+            }
+        }
+
+        private synchronized DirectSocket opened(DirectSocket fresh) throws IOException {
+            lastFailure = null;
+            if (closed) {
+                fresh.close();
+            }
+            socket = fresh;
+            return fresh;
+        }
+
+        private synchronized void failed(IOException failure) {
+            lastFailure = failure;
+            notBeforeNanos =
+                    System.nanoTime() + options.limits().shortestRetry().toNanos();
+        }
+
+        /** Lets go of an idle connection that the server has ended meanwhile, for example by a restart. */
+        synchronized void dropIfEnded() {
+            if (socket != null && socket.hasEnded()) {
+                disconnect();
+            }
+        }
+
+        /** The connection is of no use any more; what was waited for fails. */
+        synchronized void disconnect() {
+            DirectSocket known = socket;
+            socket = null;
+            if (known != null) {
+                known.close();
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+            disconnect();
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.File;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * How a gateway connects.
+ *
+ * @param mode to begin with
+ * @param routes to begin with
+ * @param tunnel closed together with the gateway
+ * @param listener hears of every command
+ */
+public record GatewayOptions(
+        ConnectionMode mode,
+        SecretSupplier secrets,
+        GatewayLimits limits,
+        TlsSettings tls,
+        AddressMap routes,
+        Tunnel tunnel,
+        ExchangeListener listener) {
+    /** Directly, without encryption. */
+    public static GatewayOptions plain(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
+        return new GatewayOptions(
+                mode, secrets, limits, TlsSettings.OFF, AddressMap.EMPTY, Tunnel.NONE, ExchangeListener.NONE);
+    }
+
+    /** Where to connect to in order to reach the node. Fails with a {@link TroubleException} if the tunnel has no way, or a TLS file is unusable. */
+    CompletionStage<InetSocketAddress> route(NodeAddress node) {
+        Optional<String> file = unusableTlsFile();
+        return file.isPresent()
+                ? CompletableFuture.failedFuture(new TroubleException(TroubleKind.TLS_FILE, file.get()))
+                : tunnel.route(node);
+    }
+
+    /** The first file that cannot be read, or that lacks its counterpart. */
+    Optional<String> unusableTlsFile() {
+        for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
+            if (!name.isEmpty() && !new File(name).canRead()) {
+                return Optional.of(name);
+            }
+        }
+        boolean isAlone = tls.certificateFile().isEmpty() != tls.keyFile().isEmpty();
+        return isAlone ? Optional.of(tls.certificateFile() + tls.keyFile()) : Optional.empty();
+    }
+
+    GatewayOptions withSecrets(SecretSupplier newSecrets) {
+        return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener);
+    }
+
+    /** Also where there would be no way without the tunnel. */
+    public GatewayOptions through(Tunnel newTunnel) {
+        return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener);
+    }
+
+    public GatewayOptions withListener(ExchangeListener newListener) {
+        return new GatewayOptions(mode, secrets, limits, tls, routes, tunnel, newListener);
+    }
+
+    /**
+     * How long the gateway waits.
+     *
+     * @param connectTimeout for the connection and its handshake
+     * @param commandTimeout for a reply
+     * @param shortestRetry pause after the first failed connection; doubles with every further one
+     * @param longestRetry what the pause grows to
+     */
+    public record GatewayLimits(
+            Duration connectTimeout, Duration commandTimeout, Duration shortestRetry, Duration longestRetry) {
+        /** The limits for nodes on this machine. */
+        public static final GatewayLimits DEFAULT = new GatewayLimits(
+                Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofMillis(800));
+
+        /** The limits for remote nodes: distance costs time, and a server that is down must not be hammered. */
+        public static final GatewayLimits REMOTE = new GatewayLimits(
+                Duration.ofSeconds(4), Duration.ofSeconds(4), Duration.ofMillis(100), Duration.ofSeconds(5));
+
+        /** The limits for operations on remote nodes: behind a MIGRATE of a big key everything else waits for long. */
+        public static final GatewayLimits OPERATION = new GatewayLimits(
+                Duration.ofSeconds(4), Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofSeconds(5));
+        /** Returns a copy with another timeout for replies. */
+        public GatewayLimits withCommandTimeout(Duration timeout) {
+            return new GatewayLimits(connectTimeout, timeout, shortestRetry, longestRetry);
+        }
+
+        /** Commands that may wait for a reply of one node before further ones are answered as unreachable. */
+        static final int PENDING_COMMANDS = 1024;
+
+        /** So many commands in a row without an answer, and the connection is made anew: its other end may be gone without a word. */
+        static final int MAX_UNANSWERED_COMMANDS = 6;
+    }
+
+    /** The way to a node: directly, or through something in between. */
+    public interface Tunnel extends AutoCloseable {
+        /** No tunnel: every node is where its address says. */
+        Tunnel NONE =
+                node -> CompletableFuture.completedFuture(InetSocketAddress.createUnresolved(node.host(), node.port()));
+
+        /** Where to connect to in order to reach the node; fails with {@link TroubleException} if there is no way. Never blocks. */
+        CompletionStage<InetSocketAddress> route(NodeAddress node);
+
+        @Override
+        default void close() {}
+    }
+}

@@ -1,0 +1,150 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out {@link SlotRelay}s between two nodes. One worker leaves the source time for its clients while the target takes the copies. If the source has no
+ * other clients, a second worker uses that time.
+ */
+final class KeyRelay implements AutoCloseable {
+    private final RelayWorker first;
+    private final RelayWorker second;
+
+    /** Both where they are reached. */
+    KeyRelay(GatewayOptions options, NodeAddress source, NodeAddress target) {
+        this.first = new RelayWorker(options, source, target);
+        this.second = new RelayWorker(options, source, target);
+    }
+
+    /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
+    CompletionStage<Boolean> isWorthwhile() {
+        return first.isWorthwhile();
+    }
+
+    /** As {@link org.clusterarium.model.deployment.ClusterGateway#relay}. */
+    CompletionStage<List<NodeReply>> send(SlotRelay relay) {
+        RelayBatch batch = new RelayBatch(relay);
+        return first.look(batch)
+                .thenCompose(done -> CompletableFuture.allOf(first.carryOut(batch), second.help(batch)))
+                .thenApply(done -> batch.outcomes());
+    }
+
+    /** Logs have two commands at the source for each slot ({@link SlotRelay#atSource}), and both get the outcome of the slot. */
+    static List<NodeReply> perCommand(List<NodeReply> outcomes) {
+        return outcomes.stream().flatMap(one -> Stream.of(one, one)).toList();
+    }
+
+    /** The reverse of {@link #perCommand}. */
+    static List<NodeReply> perSlot(List<NodeReply> replies) {
+        return IntStream.range(0, replies.size() / 2)
+                .mapToObj(i -> replies.get(2 * i))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        first.close();
+        second.close();
+    }
+
+    /** One {@link SlotRelay}, handed out group by group to free workers. After a loss no other group begins. For several threads. */
+    static final class RelayBatch {
+        private final SlotRelay relay;
+        private Portion portion = Portion.BESIDE_CLIENTS;
+        private final List<Group> begun = new ArrayList<>();
+        private int next;
+        private @Nullable NodeReply loss;
+
+        RelayBatch(SlotRelay relay) {
+            this.relay = relay;
+        }
+
+        /**
+         * What the source is asked for at once. With more its clients wait longer, with less it writes more to its disk.
+         *
+         * @param slots most that are released together
+         * @param keys most that they have, unless one slot has more
+         * @param reads slots that are read one after the other without a pause
+         */
+        record Portion(int slots, int keys, int reads) {
+            static final Portion BESIDE_CLIENTS = new Portion(16, 140, 1);
+            static final Portion ALONE = new Portion(32, 300, 4);
+        }
+
+        /** @param isInUse whether the source has other clients */
+        synchronized void begin(boolean isInUse) {
+            portion = isInUse ? Portion.BESIDE_CLIENTS : Portion.ALONE;
+        }
+
+        synchronized Portion portion() {
+            return portion;
+        }
+
+        /** Whether there is work for a second worker. */
+        synchronized boolean takesTwo() {
+            return portion == Portion.ALONE && hasMore();
+        }
+
+        /** Slots that go over together, and what became of the first of them. Belongs to the thread that took it. */
+        record Group(List<SlotRelay.Load> loads, List<NodeReply> outcomes) {}
+
+        NodeId owner() {
+            return relay.owner();
+        }
+
+        private boolean hasMore() {
+            return loss == null && next < relay.loads().size();
+        }
+
+        /** Nothing when all have begun, or one was lost. */
+        synchronized Optional<Group> take() {
+            if (!hasMore()) {
+                return Optional.empty();
+            }
+            List<SlotRelay.Load> loads = relay.loads();
+            int end = next + 1;
+            int keys = loads.get(next).keys().size();
+            while (end < Math.min(loads.size(), next + portion.slots())
+                    && keys + loads.get(end).keys().size() <= portion.keys()) {
+                keys += loads.get(end).keys().size();
+                end++;
+            }
+            Group group = new Group(loads.subList(next, end), new ArrayList<>());
+            next = end;
+            begun.add(group);
+            return Optional.of(group);
+        }
+
+        /** The fate of the rest of the group is unknown; the first reason holds for all that are lost. */
+        synchronized void lose(Group group, NodeReply why) {
+            loss = loss == null ? why : loss;
+            while (group.outcomes().size() < group.loads().size()) {
+                group.outcomes().add(loss);
+            }
+        }
+
+        /** @throws IOException if something was lost */
+        synchronized void requireNoLoss() throws IOException {
+            if (loss != null) {
+                throw new IOException(loss.complaint());
+            }
+        }
+
+        /** The outcome of each slot that was begun, in order. Call it when no worker is on it any more. */
+        synchronized List<NodeReply> outcomes() {
+            return begun.stream().flatMap(group -> group.outcomes().stream()).toList();
+        }
+    }
+}

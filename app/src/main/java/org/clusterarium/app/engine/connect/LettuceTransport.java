@@ -1,0 +1,290 @@
+package org.clusterarium.app.engine.connect;
+
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.MaintNotificationsConfig;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.TimeoutOptions;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.protocol.AsyncCommand;
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.lettuce.core.protocol.RedisCommand;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.DefaultClientResources;
+import io.lettuce.core.resource.SocketAddressResolver;
+import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timer;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Connections of the window, by lettuce: few threads watch any number of nodes for hours. */
+final class LettuceTransport implements Transport {
+    private static final int SHUTDOWN_SECONDS = 2;
+    private static final int GRACE_MILLIS = 250;
+    private static final int MAX_ATTEMPTS = 100;
+    /** One timer serves all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
+    private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
+
+    private final GatewayOptions options;
+    private final ClientResources resources;
+    private final RedisClient client;
+    private final Map<String, NodeLink> links = new ConcurrentHashMap<>();
+    private final Map<String, InetSocketAddress> ways = new ConcurrentHashMap<>();
+    private final ConnectLimiter turns = new ConnectLimiter(MAX_ATTEMPTS);
+    /** Nodes that were connected before: they need not wait behind those that never answered. */
+    private final Set<String> reached = ConcurrentHashMap.newKeySet();
+
+    LettuceTransport(GatewayOptions options) {
+        this.options = options;
+        this.resources = DefaultClientResources.builder()
+                .timer(TIMER)
+                .ioThreadPoolSize(2)
+                .computationThreadPoolSize(2)
+                .socketAddressResolver(new RouteResolver(ways))
+                .nettyCustomizer(WireCommand.customizer())
+                .build();
+        this.client = RedisClient.create(resources);
+        client.setOptions(clientOptions(options));
+    }
+
+    private static ClientOptions clientOptions(GatewayOptions options) {
+        ClientOptions.Builder builder = ClientOptions.builder()
+                .autoReconnect(false)
+                // a user of ACLs need not be allowed to PING
+                .pingBeforeActivateConnection(false)
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .protocolVersion(ProtocolVersion.RESP2)
+                .maintNotificationsConfig(MaintNotificationsConfig.disabled())
+                .requestQueueSize(GatewayLimits.PENDING_COMMANDS)
+                .socketOptions(SocketOptions.builder()
+                        .connectTimeout(options.limits().connectTimeout())
+                        .build())
+                .timeoutOptions(TimeoutOptions.builder()
+                        .timeoutCommands(true)
+                        .timeoutSource(new Timeout(options.limits()))
+                        .build());
+        if (options.tls().enabled() && options.unusableTlsFile().isEmpty()) {
+            builder.sslOptions(TlsMaterial.options(options.tls()));
+        }
+        return builder.build();
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
+        NodeLink link = links.computeIfAbsent(
+                node.hostAndPort(), address -> new NodeLink(() -> connect(node), options.limits(), System::nanoTime));
+        return link.connection()
+                .thenCompose(connection -> dispatch(connection, commands)
+                        .toCompletableFuture()
+                        .orTimeout(longest(commands), TimeUnit.MILLISECONDS))
+                .exceptionally(failure -> commands.stream()
+                        .map(command -> (NodeReply) FailureText.reply(failure))
+                        .toList())
+                .thenApply(replies -> {
+                    replies.forEach(reply -> link.answered(
+                            !(reply instanceof NodeReply.Unreachable lost && lost.kind() == TroubleKind.NO_ANSWER)));
+                    return replies;
+                });
+    }
+
+    /** In milliseconds. Lettuce ends what takes too long itself; this is the limit for commands that it forgets. */
+    private long longest(List<NodeCommand> commands) {
+        long own = commands.stream().mapToLong(DirectSocket::ownMillis).max().orElse(0);
+        return options.limits().commandTimeout().toMillis() + own + GRACE_MILLIS;
+    }
+
+    /** All of them in one write. */
+    private static CompletionStage<List<NodeReply>> dispatch(
+            StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands) {
+        List<AsyncCommand<byte[], byte[], NodeReply>> batch = new ArrayList<>(commands.size());
+        for (NodeCommand command : commands) {
+            batch.add(new AsyncCommand<>(new WireCommand(command)));
+        }
+        connection.dispatch(batch);
+        List<CompletableFuture<NodeReply>> replies = new ArrayList<>(batch.size());
+        for (AsyncCommand<byte[], byte[], NodeReply> command : batch) {
+            replies.add(command.toCompletableFuture().exceptionally(failure -> FailureText.reply(failure)));
+        }
+        CompletableFuture<Void> all = CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new));
+        onceClosed(
+                connection,
+                all,
+                () -> replies.forEach(reply -> reply.complete(FailureText.reply(new ClosedChannelException()))));
+        return all.thenApply(
+                done -> replies.stream().map(CompletableFuture::join).toList());
+    }
+
+    /**
+     * Lettuce forgets commands that it gets while the server closes the connection. Sentinels close all connections of a new master, which would then seem to
+     * hang until the timeout.
+     */
+    private static void onceClosed(
+            StatefulRedisConnection<?, ?> connection, CompletableFuture<Void> replies, Runnable fail) {
+        replies.copy()
+                .completeOnTimeout(null, GRACE_MILLIS, TimeUnit.MILLISECONDS)
+                .thenRun(() -> {
+                    if (replies.isDone()) {
+                        return;
+                    }
+                    if (connection.isOpen()) {
+                        onceClosed(connection, replies, fail);
+                    } else {
+                        fail.run();
+                    }
+                });
+    }
+
+    @Override
+    public void hangUp(NodeAddress node) {
+        NodeLink link = links.remove(node.hostAndPort());
+        if (link != null) {
+            link.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        turns.close();
+        CompletableFuture.allOf(links.values().stream()
+                        .map(link -> link.close().toCompletableFuture())
+                        .toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, SHUTDOWN_SECONDS, TimeUnit.SECONDS)
+                .join();
+        client.shutdownAsync(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(failure -> null)
+                .join();
+        resources
+                .shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(NodeAddress node) {
+        return options.route(node)
+                .thenCompose(way -> {
+                    ways.put(node.hostAndPort(), way);
+                    return turns.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));
+                })
+                .thenApply(connection -> {
+                    reached.add(node.hostAndPort());
+                    return connection;
+                })
+                .thenCompose(connection -> logIn(node, connection)
+                        .thenCompose(done -> require(connection, ClientName.COMMANDS, ClientName::requireServed))
+                        .whenComplete((done, refused) -> {
+                            if (refused != null) {
+                                connection.closeAsync();
+                            }
+                        })
+                        .thenApply(done -> connection));
+    }
+
+    /**
+     * A node that only other nodes have named must first show that it wants a password. The login is not left to lettuce's greeting: there a refusal races
+     * the end of the connection, and may get lost.
+     */
+    private CompletionStage<Void> logIn(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
+        SecretSupplier secrets = options.secrets();
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        return secrets.secretFor(node)
+                .filter(usual -> secrets.isDoubtful(node))
+                .map(usual -> require(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
+                .orElse(done)
+                .thenCompose(wanted -> secrets.confirmedFor(node))
+                .thenCompose(secret -> secret.map(
+                                known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
+                        .orElse(done));
+    }
+
+    private interface ReplyCheck {
+        void accept(NodeReply reply) throws IOException;
+    }
+
+    /** Sends commands, and checks the first reply. */
+    private CompletionStage<Void> require(
+            StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyCheck check) {
+        return dispatch(connection, commands)
+                .toCompletableFuture()
+                .orTimeout(longest(List.of()), TimeUnit.MILLISECONDS)
+                .thenAccept(replies -> {
+                    try {
+                        check.accept(replies.getFirst());
+                    } catch (IOException refused) {
+                        throw new CompletionException(refused);
+                    }
+                });
+    }
+
+    /** A connection that comes too late is closed. */
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connectInTime(NodeAddress node) {
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> attempt =
+                client.connectAsync(ByteArrayCodec.INSTANCE, uri(node)).toCompletableFuture();
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> inTime =
+                attempt.copy().orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS);
+        attempt.thenAccept(connection -> {
+            if (inTime.isCompletedExceptionally()) {
+                connection.closeAsync();
+            }
+        });
+        return inTime;
+    }
+
+    private RedisURI uri(NodeAddress node) {
+        RedisURI.Builder uri = RedisURI.Builder.redis(node.host(), node.port())
+                .withTimeout(options.limits().connectTimeout())
+                .withLibraryName("")
+                .withLibraryVersion("");
+        if (options.tls().enabled()) {
+            uri.withSsl(true).withVerifyPeer(TlsMaterial.verification(options.tls()));
+        }
+        return uri.build();
+    }
+
+    /** Lettuce asks where a node is; the way there was found just before. TLS goes on talking to the node's own name. */
+    private static final class RouteResolver extends SocketAddressResolver {
+        private final Map<String, InetSocketAddress> ways;
+
+        RouteResolver(Map<String, InetSocketAddress> ways) {
+            this.ways = ways;
+        }
+
+        @Override
+        public SocketAddress resolve(RedisURI uri) {
+            InetSocketAddress way = ways.get(uri.getHost() + ":" + uri.getPort());
+            return way == null ? super.resolve(uri) : way;
+        }
+    }
+
+    /** The time for a reply, and what the command may take at the server on top of it. */
+    private static final class Timeout extends TimeoutOptions.TimeoutSource {
+        private final GatewayLimits limits;
+
+        Timeout(GatewayLimits limits) {
+            this.limits = limits;
+        }
+
+        @Override
+        public long getTimeout(RedisCommand<?, ?, ?> command) {
+            return limits.commandTimeout().toMillis() + WireCommand.ownMillis(command);
+        }
+    }
+}

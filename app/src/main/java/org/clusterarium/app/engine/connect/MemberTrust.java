@@ -1,0 +1,239 @@
+package org.clusterarium.app.engine.connect;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Decides which addresses get the password that only other servers have named. An address that a person named gets it, and so does one that got it before.
+ *
+ * <ul>
+ *   <li>In a cluster, more than half of the members must list an address. The list of a single node is enough for one address, which then tells its own.
+ *   <li>Outside a cluster a replica knows only its master, so that there is no majority. Two servers must name an address; the word of one is enough for one
+ *       address at a time. The next one has to wait until that has shown that it belongs to the others.
+ * </ul>
+ *
+ * One server that lies, or that was named by mistake, therefore gives the password away to one address. This holds even if the server at that address says
+ * that it is loading its data: a false one could say so, too. Until it is ready, the others wait; a user who names a second member helps.
+ */
+final class MemberTrust {
+    /** The newest lists count: a new member is listed by few old ones. */
+    private static final int MAX_LISTS = 15;
+
+    private final Duration timeout;
+    private final Set<String> trusted = new HashSet<>();
+    private final Map<String, Listed> lists = new LinkedHashMap<>();
+    /** Also those that do not count any more: an address that only an old list has was named by no person. */
+    private final Map<String, Listed> everHeard = new HashMap<>();
+
+    /** Named by no person and listed by no server, and whether it may be tried all the same. */
+    private final Map<String, Boolean> unlisted = new HashMap<>();
+
+    private final Map<String, CompletableFuture<Void>> waiting = new LinkedHashMap<>();
+    /** Got the password on the word of one server, and has not shown yet that it belongs to it. */
+    private volatile Optional<String> onTrial = Optional.empty();
+
+    private boolean isOn;
+
+    /** @param timeout for the lists of others */
+    MemberTrust(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /** What a node lists; looked at only when a new address asks. */
+    private static final class Listed {
+        private final ClusterTopology view;
+        private final Set<String> histories;
+        private final AddressMap routes;
+        private Set<String> addresses = Set.of();
+
+        Listed(ClusterTopology view, Set<String> histories, AddressMap routes) {
+            this.view = view;
+            this.histories = histories;
+            this.routes = routes;
+        }
+
+        boolean has(String address) {
+            return addresses().contains(address);
+        }
+
+        private Set<String> addresses() {
+            if (addresses.isEmpty()) {
+                addresses = view.nodes().stream()
+                        .map(node -> routes.reachable(node.id(), node.address()).hostAndPort())
+                        .collect(Collectors.toSet());
+            }
+            return addresses;
+        }
+    }
+
+    /** From now on all other addresses need the word of members. */
+    synchronized void named(Collection<NodeAddress> addresses) {
+        addresses.forEach(address -> trusted.add(address.hostAndPort()));
+        isOn = true;
+    }
+
+    /** Whether a node is known only because others list it. */
+    synchronized boolean isOnlyListed(NodeAddress node) {
+        String address = node.hostAndPort();
+        return isOn
+                && !trusted.contains(address)
+                && (unlisted.containsKey(address)
+                        || everHeard.values().stream().anyMatch(listed -> listed.has(address)));
+    }
+
+    /** As {@link org.clusterarium.model.deployment.ClusterGateway#guessed}. */
+    synchronized void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
+        addresses.forEach(address -> unlisted.merge(address.hostAndPort(), areLikely, Boolean::logicalOr));
+    }
+
+    /**
+     * What a node lists.
+     *
+     * @param histories ids of its data: a replica has those of its master, under any address
+     * @param routes where the listed nodes are reached
+     */
+    synchronized void heard(NodeAddress by, ClusterTopology view, Set<String> histories, AddressMap routes) {
+        if (!isOn) {
+            return;
+        }
+        String address = by.hostAndPort();
+        lists.remove(address);
+        Listed told = new Listed(view, histories, routes);
+        if (onTrial.filter(address::equals).isPresent()
+                && lists.values().stream().anyMatch(other -> areTogether(address, told, other))) {
+            onTrial = Optional.empty();
+        }
+        lists.put(address, told);
+        everHeard.put(address, told);
+        if (lists.size() > MAX_LISTS) {
+            lists.remove(lists.keySet().iterator().next());
+        }
+        List.copyOf(waiting.keySet()).forEach(this::decide);
+    }
+
+    private static boolean areTogether(String address, Listed one, Listed other) {
+        return !Collections.disjoint(one.histories, other.histories)
+                || one.addresses().stream().anyMatch(known -> !known.equals(address) && other.has(known));
+    }
+
+    /** Done when the node may get the password; fails with {@link TroubleKind#NOT_CONFIRMED} if too few others list it in time. */
+    CompletionStage<Void> confirmed(NodeAddress node) {
+        String address = node.hostAndPort();
+        CompletableFuture<Void> answer;
+        synchronized (this) {
+            if (!isOnlyListed(node)) {
+                trusted.add(address);
+                return CompletableFuture.completedStage(null);
+            }
+            answer = waiting.computeIfAbsent(address, any -> new CompletableFuture<>());
+            decide(address);
+        }
+        return answer.copy()
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .thenCompose(over -> verdict(address));
+    }
+
+    private synchronized CompletionStage<Void> verdict(String address) {
+        waiting.remove(address);
+        return trusted.contains(address)
+                ? CompletableFuture.completedStage(null)
+                : CompletableFuture.failedStage(new TroubleException(TroubleKind.NOT_CONFIRMED, reason(address)));
+    }
+
+    private String reason(String address) {
+        List<String> by = members().entrySet().stream()
+                .filter(one -> one.getValue().has(address))
+                .map(Map.Entry::getKey)
+                .toList();
+        return "listed by " + by.size() + " of " + members().size() + (by.size() == 1 ? ": " + by.get(0) : "");
+    }
+
+    /** Where there is a cluster, only the lists of its members count. */
+    private Map<String, Listed> members() {
+        Map<String, Listed> members = new LinkedHashMap<>(lists);
+        members.values().removeIf(listed -> !listed.view.has(Capability.BUS));
+        return members.isEmpty() ? lists : members;
+    }
+
+    private void decide(String address) {
+        Map<String, Listed> members = members();
+        boolean isCluster = members.values().stream().anyMatch(listed -> listed.view.has(Capability.BUS));
+        long listing =
+                members.values().stream().filter(listed -> listed.has(address)).count();
+        boolean isConfirmed = listing > 1 && (!isCluster || 2 * listing > members.size());
+        boolean isLikely = listing == 0
+                ? unlisted.getOrDefault(address, false)
+                : listing == 1 && (!isCluster || members.size() == 1);
+        boolean mayTry = isLikely && onTrial.isEmpty();
+        if (isConfirmed || mayTry) {
+            trusted.add(address);
+            onTrial = isConfirmed ? onTrial : Optional.of(address);
+            CompletableFuture<Void> answer = waiting.remove(address);
+            if (answer != null) {
+                answer.complete(null);
+            }
+        }
+    }
+
+    /** The login of all nodes, and those of single servers that have one of their own. Kept in memory only. */
+    static final class Logins implements SecretSupplier {
+        private final SecretSupplier usual;
+        private final Map<String, Optional<NodeSecret>> own = new ConcurrentHashMap<>();
+
+        private final MemberTrust trust;
+
+        Logins(SecretSupplier usual, MemberTrust trust) {
+            this.usual = usual;
+            this.trust = trust;
+        }
+
+        @Override
+        public boolean isDoubtful(NodeAddress node) {
+            return trust.isOnlyListed(node);
+        }
+
+        @Override
+        public CompletionStage<Optional<NodeSecret>> confirmedFor(NodeAddress node) {
+            Optional<NodeSecret> secret = secretFor(node);
+            return secret.isEmpty()
+                    ? CompletableFuture.completedStage(secret)
+                    : trust.confirmed(node).thenApply(confirmed -> secret);
+        }
+
+        /** @param secret empty for a server that asks for none */
+        void set(NodeAddress node, Optional<NodeSecret> secret) {
+            own.put(node.hostAndPort(), secret);
+        }
+
+        /** Returns whether the server had a login of its own. */
+        boolean forget(NodeAddress node) {
+            return own.remove(node.hostAndPort()) != null;
+        }
+
+        @Override
+        public Optional<NodeSecret> secretFor(NodeAddress node) {
+            Optional<NodeSecret> one = own.get(node.hostAndPort());
+            return one == null ? usual.secretFor(node) : one;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.connect.DirectSocket.DirectConnector;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.RespReader.ReplyBound;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Sends one node what holds it up, group after group, over a connection and from a thread of its own. A server works off all that it has read of a
+ * connection before it looks at another client: what arrives together is one long pause for all others. So the next group leaves when the one
+ * before is answered, and earlier only if the way there and back takes more than half as long as a group.
+ */
+final class MigratePipeline implements AutoCloseable {
+    private static final int MAX_AT_ONCE = 16;
+    private static final long MIN_NANOS = 50_000;
+
+    private final GatewayOptions options;
+    private final DirectConnector connector;
+    private final ExecutorService thread;
+    /** What a group takes the server. */
+    private long groupNanos = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private volatile long ownMillis;
+
+    /** @param node where it is reached */
+    MigratePipeline(GatewayOptions options, NodeAddress node) {
+        this.options = options;
+        this.connector = new DirectConnector(options, node);
+        this.thread = Executors.newSingleThreadExecutor(task ->
+                Thread.ofPlatform().name("keys-" + node.hostAndPort()).daemon().unstarted(task));
+    }
+
+    /** How long the node may be held up by what is under way now, milliseconds; 0 for nothing. */
+    long ownMillis() {
+        return ownMillis;
+    }
+
+    /**
+     * Sends groups until one meets an error or gets no answer.
+     *
+     * @param groups of commands that must arrive together; at least one
+     * @return the replies to what was sent, in order; never fails
+     */
+    CompletionStage<List<NodeReply>> send(List<List<NodeCommand>> groups) {
+        return CompletableFuture.supplyAsync(() -> carryOut(groups), thread);
+    }
+
+    private List<NodeReply> carryOut(List<List<NodeCommand>> groups) {
+        List<NodeReply> replies = new ArrayList<>();
+        long longest = 0;
+        for (List<NodeCommand> group : groups) {
+            for (NodeCommand command : group) {
+                longest = Math.max(longest, DirectSocket.ownMillis(command));
+            }
+        }
+        ownMillis = longest;
+        int sent = 0;
+        try {
+            DirectSocket socket = connector.connection();
+            long roundTripNanos = socket.roundTripNanos();
+            socket.timeout(options.limits().commandTimeout().toMillis() + ownMillis);
+            int window = (int) Math.min(MAX_AT_ONCE, 1 + Math.round((double) roundTripNanos / groupNanos));
+            long began = System.nanoTime();
+            int answered = 0;
+            boolean isWell = true;
+            CommandBuffer next = new CommandBuffer();
+            groups.get(0).forEach(next::add);
+            while (answered < sent || isWell && sent < groups.size()) {
+                while (isWell && sent < groups.size() && sent - answered < window) {
+                    // counted before: what was written in part may have arrived
+                    sent++;
+                    socket.write(next);
+                    // while the node works, not while it waits
+                    if (sent < groups.size()) {
+                        groups.get(sent).forEach(next::add);
+                    }
+                }
+                for (int i = groups.get(answered).size(); i > 0; i--) {
+                    NodeReply reply = socket.reply(ReplyBound.DATA);
+                    replies.add(reply);
+                    isWell &= !(reply instanceof NodeReply.Error);
+                }
+                answered++;
+            }
+            measure(answered, window, System.nanoTime() - began, roundTripNanos);
+        } catch (IOException | RuntimeException e) {
+            connector.disconnect();
+            int expected = groups.subList(0, Math.max(1, sent)).stream()
+                    .mapToInt(List::size)
+                    .sum();
+            NodeReply lost = FailureText.reply(e);
+            while (replies.size() < expected) {
+                replies.add(lost);
+            }
+        } finally {
+            ownMillis = 0;
+        }
+        return replies;
+    }
+
+    private void measure(int groups, int window, long nanos, long roundTripNanos) {
+        long each = nanos / groups;
+        // either the node was always busy, or it waited while all that was permitted was under way
+        groupNanos = Math.max(MIN_NANOS, Math.min(each, window * each - roundTripNanos));
+    }
+
+    /** What is under way is answered as lost. */
+    @Override
+    public void close() {
+        connector.close();
+        thread.shutdown();
+    }
+}

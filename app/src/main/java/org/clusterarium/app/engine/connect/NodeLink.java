@@ -1,0 +1,104 @@
+package org.clusterarium.app.engine.connect;
+
+import io.lettuce.core.api.StatefulRedisConnection;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one connection to a node: made when first wanted, made again when lost, with a growing pause between attempts that fail. During
+ * a pause the last failure is the answer, so that asking a dead node costs nothing.
+ */
+final class NodeLink {
+    /** The longest pause for a node that was connected before, so that its return is seen within a second. */
+    private static final Duration KNOWN_RETRY = Duration.ofMillis(500);
+
+    private final Supplier<CompletionStage<StatefulRedisConnection<byte[], byte[]>>> connector;
+    private final GatewayLimits limits;
+    private final LongSupplier nanoTime;
+
+    private @Nullable CompletableFuture<StatefulRedisConnection<byte[], byte[]>> current;
+    private Duration pause;
+    private Duration longestPause;
+    private long notBeforeNanos;
+    private int unanswered;
+    private boolean closed;
+
+    NodeLink(
+            Supplier<CompletionStage<StatefulRedisConnection<byte[], byte[]>>> connector,
+            GatewayLimits limits,
+            LongSupplier nanoTime) {
+        this.connector = connector;
+        this.limits = limits;
+        this.nanoTime = nanoTime;
+        this.pause = limits.shortestRetry();
+        this.longestPause = limits.longestRetry();
+    }
+
+    /** The connection, when it is there; fails with the reason of the last failed attempt. */
+    synchronized CompletionStage<StatefulRedisConnection<byte[], byte[]>> connection() {
+        if (closed) {
+            return CompletableFuture.failedFuture(new IllegalStateException("The connection was closed"));
+        }
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
+        if (known != null && isUsable(known)) {
+            return known;
+        }
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> attempt =
+                connector.get().toCompletableFuture();
+        current = attempt;
+        attempt.whenComplete((connection, failure) -> connected(connection, failure));
+        return attempt;
+    }
+
+    /** Commands that go unanswered one after the other end the connection: a host that lost its power says no goodbye. */
+    synchronized void answered(boolean inTime) {
+        unanswered = inTime ? 0 : unanswered + 1;
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
+        if (unanswered >= GatewayLimits.MAX_UNANSWERED_COMMANDS && known != null && known.isDone()) {
+            unanswered = 0;
+            current = null;
+            known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
+        }
+    }
+
+    synchronized CompletionStage<Void> close() {
+        closed = true;
+        CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
+        return known == null
+                ? CompletableFuture.completedFuture(null)
+                : known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
+    }
+
+    private boolean isUsable(CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known) {
+        if (!known.isDone()) {
+            return true;
+        }
+        if (known.isCompletedExceptionally()) {
+            return nanoTime.getAsLong() - notBeforeNanos < 0;
+        }
+        return known.join().isOpen();
+    }
+
+    private synchronized void connected(
+            @Nullable StatefulRedisConnection<byte[], byte[]> connection, @Nullable Throwable failure) {
+        if (failure == null) {
+            pause = limits.shortestRetry();
+            longestPause = shorter(limits.longestRetry(), KNOWN_RETRY);
+        } else {
+            notBeforeNanos = nanoTime.getAsLong() + pause.toNanos();
+            pause = shorter(pause.multipliedBy(2), longestPause);
+        }
+        if (closed && connection != null) {
+            connection.closeAsync();
+        }
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

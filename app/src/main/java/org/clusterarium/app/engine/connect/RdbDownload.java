@@ -1,0 +1,114 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks a server for its data as a replica would that does not stay, as {@code redis-cli --rdb} does: SYNC, and then an RDB file whose length
+ * stands before it, or whose end is told by a mark. Blocks.
+ */
+public final class RdbDownload {
+    /** Between two bytes; a server that has yet to write the file sends an empty line now and then. */
+    private static final int SILENCE_MILLIS = 60_000;
+
+    /**
+     * A server with more memory in use may send its data without a file on its disk. Before that it waits for other replicas, by default for 5 s: with less
+     * memory it has written the file sooner.
+     */
+    static final long LARGE_BYTES = 1L << 30;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int MARK_BYTES = 40;
+    private static final String MARKED = "$EOF:";
+
+    private final DirectSocket socket;
+    private final NodeAddress node;
+
+    /** @param node for messages */
+    public RdbDownload(DirectSocket socket, NodeAddress node) {
+        this.socket = socket;
+        this.node = node;
+    }
+
+    /**
+     * Asks for the data, and receives them. Returns their size in bytes.
+     *
+     * @param largeBytes of memory from which on the server need not write a file
+     */
+    long to(OutputStream sink, long largeBytes) throws IOException {
+        socket.timeout(SILENCE_MILLIS);
+        // servers before 7.0 refuse, and send what comes after the file as well, which is not read
+        socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
+        if (InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")))
+                        .number("used_memory")
+                        .orElse(0)
+                >= largeBytes) {
+            socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
+        }
+        socket.write(List.of(NodeCommand.of("SYNC")));
+        return receive(sink);
+    }
+
+    /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */
+    public long receive(OutputStream sink) throws IOException {
+        String announced = socket.line();
+        while (announced.isEmpty()) {
+            announced = socket.line();
+        }
+        if (announced.startsWith("-")) {
+            throw new IOException(node.hostAndPort() + " does not send its data: " + announced.substring(1));
+        }
+        if (announced.startsWith(MARKED) && announced.length() == MARKED.length() + MARK_BYTES) {
+            return untilMark(sink, announced.substring(MARKED.length()).getBytes(StandardCharsets.ISO_8859_1));
+        }
+        try {
+            long length = Long.parseLong(announced.startsWith("$") ? announced.substring(1) : "");
+            return exactly(sink, length);
+        } catch (NumberFormatException e) {
+            throw new IOException(node.hostAndPort() + " does not send its data: " + announced, e);
+        }
+    }
+
+    private long exactly(OutputStream sink, long length) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long left = length;
+        while (left > 0) {
+            int read = socket.read(buffer, 0, (int) Math.min(buffer.length, left));
+            if (read < 0) {
+                throw new IOException(node.hostAndPort() + " ended the connection with " + left + " bytes missing");
+            }
+            sink.write(buffer, 0, read);
+            left -= read;
+        }
+        return length;
+    }
+
+    /** The last bytes are held back: they may be the mark. */
+    private long untilMark(OutputStream sink, byte[] mark) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES + MARK_BYTES];
+        int held = 0;
+        long size = 0;
+        while (held < MARK_BYTES || !Arrays.equals(Arrays.copyOfRange(buffer, held - MARK_BYTES, held), mark)) {
+            if (held > MARK_BYTES) {
+                int whole = held - MARK_BYTES;
+                sink.write(buffer, 0, whole);
+                size += whole;
+                System.arraycopy(buffer, whole, buffer, 0, MARK_BYTES);
+                held = MARK_BYTES;
+            }
+            int read = socket.read(buffer, held, buffer.length - held);
+            if (read < 0) {
+                throw new IOException(node.hostAndPort() + " ended the connection before all data were sent");
+            }
+            held += read;
+        }
+        sink.write(buffer, 0, held - MARK_BYTES);
+        return size + held - MARK_BYTES;
+    }
+}

@@ -1,0 +1,286 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.app.engine.connect.DirectSocket.DirectConnector;
+import org.clusterarium.app.engine.connect.KeyRelay.RelayBatch;
+import org.clusterarium.embeddednode.data.rdb.DumpPayload;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.SlotRelay.Load;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Carries slots from one node to another, over connections and from a thread of its own. The source reads one slot after the other and can serve its
+ * clients between; then it releases a few together.
+ */
+final class RelayWorker implements AutoCloseable {
+    /** Slots whose copies leave together. */
+    private static final int COPIED_TOGETHER = 2;
+    /** Below this way there and back MIGRATE is not quicker. */
+    private static final long NEAR_NANOS = 500_000;
+
+    /** After so long the target may not be any more what it was when it took the copies: this computer may have slept. */
+    private static final long FRESH_MILLIS = 1_000;
+
+    private static final int LOOKS = 3;
+    private static final long LOOK_NANOS = 1_000_000;
+
+    private static final List<NodeCommand> UNWATCH = List.of(NodeCommand.of("UNWATCH"));
+    /** So many connections are not kept without use. */
+    private static final long IDLE_SECONDS = 5;
+
+    private final GatewayOptions options;
+    private final DirectConnector source;
+    private final DirectConnector target;
+    private final ThreadPoolExecutor thread;
+    private CommandBuffer buffer = new CommandBuffer();
+    private boolean isInUse;
+    private long lookAgainNanos = System.nanoTime();
+    private int batches;
+
+    /** Both nodes where they are reached. */
+    RelayWorker(GatewayOptions options, NodeAddress source, NodeAddress target) {
+        this.options = options;
+        this.source = new DirectConnector(options, source);
+        this.target = new DirectConnector(options, target);
+        this.thread = new ThreadPoolExecutor(
+                1,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> Thread.ofPlatform()
+                        .name("relay-" + source.hostAndPort())
+                        .daemon()
+                        .priority(Thread.MIN_PRIORITY)
+                        .unstarted(task));
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
+    CompletionStage<Boolean> isWorthwhile() {
+        return CompletableFuture.supplyAsync(this::looksGood, thread);
+    }
+
+    private boolean looksGood() {
+        try {
+            return canTakePart(source.connection()) && canTakePart(target.connection());
+        } catch (IOException | RuntimeException notThere) {
+            return false;
+        } finally {
+            restSoon();
+        }
+    }
+
+    private static boolean canTakePart(DirectSocket node) throws IOException {
+        return node.roundTripNanos() < NEAR_NANOS
+                && RelayCommands.versionSupportsRelay(node.ask(RelayCommands.FIRST_QUESTION))
+                && RelayCommands.shownBy(ask(node, RelayCommands.QUESTIONS));
+    }
+
+    /** Ends the connections if nothing more is wanted for a while. */
+    private void restSoon() {
+        int known = ++batches;
+        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::later)
+                .execute(() -> {
+                    if (batches == known) {
+                        disconnect();
+                    }
+                });
+    }
+
+    private void later(Runnable task) {
+        if (!thread.isShutdown()) {
+            thread.execute(task);
+        }
+    }
+
+    private void disconnect() {
+        source.disconnect();
+        target.disconnect();
+    }
+
+    /** Finds out, once a second, whether others use the source: to be done while this process sends it nothing. */
+    CompletableFuture<Void> look(RelayBatch batch) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        if (System.nanoTime() - lookAgainNanos >= 0) {
+                            isInUse = hearsOfOthers(ready(source));
+                            lookAgainNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+                        }
+                        batch.begin(isInUse);
+                    } catch (IOException | RuntimeException e) {
+                        batch.take().ifPresent(group -> lose(batch, group, e));
+                    }
+                },
+                thread);
+    }
+
+    /** At each look: a single burst may belong to the operation itself. A server that may not tell is taken for busy. */
+    private static boolean hearsOfOthers(DirectSocket node) throws IOException {
+        long before = commands(node);
+        for (int look = 0; look < LOOKS; look++) {
+            LockSupport.parkNanos(LOOK_NANOS);
+            long now = commands(node);
+            if (now > 0 && now - before <= 1) {
+                return false;
+            }
+            before = now;
+        }
+        return true;
+    }
+
+    /** All that it has carried out so far, the question included; 0 if it does not tell. */
+    private static long commands(DirectSocket node) throws IOException {
+        return InfoReply.of(node.ask(NodeCommand.of("INFO", "stats")))
+                .number("total_commands_processed")
+                .orElse(0);
+    }
+
+    /** Takes groups of the batch until none is left. */
+    CompletableFuture<Void> carryOut(RelayBatch batch) {
+        return CompletableFuture.runAsync(() -> work(batch), thread);
+    }
+
+    /** As {@link #carryOut}, where the source has no other clients, and only once connected: the nodes may have no room for more clients. */
+    CompletableFuture<Void> help(RelayBatch batch) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        if (batch.takesTwo()) {
+                            ready(source);
+                            ready(target);
+                            work(batch);
+                        }
+                    } catch (IOException | RuntimeException notWelcome) {
+                        // the other does it alone
+                        disconnect();
+                    }
+                },
+                thread);
+    }
+
+    private void work(RelayBatch batch) {
+        for (Optional<RelayBatch.Group> group = batch.take(); group.isPresent(); group = batch.take()) {
+            try {
+                relay(batch, group.get());
+            } catch (IOException | RuntimeException e) {
+                lose(batch, group.get(), e);
+            }
+        }
+        restSoon();
+    }
+
+    private void lose(RelayBatch batch, RelayBatch.Group group, Exception why) {
+        disconnect();
+        buffer = new CommandBuffer();
+        batch.lose(group, FailureText.reply(why));
+    }
+
+    private void relay(RelayBatch batch, RelayBatch.Group group) throws IOException {
+        long began = System.currentTimeMillis();
+        List<Load> sent = copy(batch, group.loads());
+        List<Load> taken = taken(sent);
+        long age = System.currentTimeMillis() - began;
+        release(batch, group, sent, taken, age >= 0 && age < FRESH_MILLIS);
+    }
+
+    /** What the target was sent of each slot. */
+    private List<Load> copy(RelayBatch batch, List<Load> group) throws IOException {
+        DirectSocket from = ready(source);
+        DirectSocket to = ready(target);
+        List<Load> sent = new ArrayList<>();
+        int ahead = batch.portion().reads();
+        int asked = 0;
+        for (Load load : group) {
+            while (asked < Math.min(group.size(), sent.size() + ahead)) {
+                from.write(RelayCommands.read(group.get(asked++)));
+            }
+            NodeReply read = from.replies(2).getLast();
+            sent.add(RelayCommands.copy(load, read, DumpPayload::ofText, buffer));
+            if (sent.size() % COPIED_TOGETHER == 0 || sent.size() == group.size()) {
+                to.write(buffer);
+            }
+        }
+        return sent;
+    }
+
+    private List<Load> taken(List<Load> sent) throws IOException {
+        DirectSocket to = ready(target);
+        List<Load> taken = new ArrayList<>();
+        for (Load one : sent) {
+            List<byte[]> keys = new ArrayList<>(one.keys().size());
+            for (byte[] key : one.keys()) {
+                if (to.reply().equals(SlotRelay.DONE)) {
+                    keys.add(key);
+                }
+            }
+            taken.add(new Load(one.slot(), keys));
+        }
+        return taken;
+    }
+
+    private DirectSocket ready(DirectConnector connector) throws IOException {
+        DirectSocket socket = connector.connection();
+        socket.timeout(options.limits().commandTimeout().toMillis());
+        socket.forgetAtTheEnd();
+        return socket;
+    }
+
+    /** Those together of which the target has all, for after each look at its clients a server writes down which slots have changed. */
+    private void release(RelayBatch batch, RelayBatch.Group group, List<Load> sent, List<Load> taken, boolean isFresh)
+            throws IOException {
+        List<Load> whole = new ArrayList<>();
+        for (int i = 0; i < taken.size(); i++) {
+            int keys = taken.get(i).keys().size();
+            if (isFresh && keys > 0 && keys == sent.get(i).keys().size()) {
+                whole.add(taken.get(i));
+            }
+        }
+        batch.requireNoLoss();
+        NodeReply told = ask(ready(source), whole.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), whole))
+                .getLast();
+        Iterator<NodeReply> released =
+                RelayCommands.outcomes(told, whole.size()).iterator();
+        for (Load one : taken) {
+            NodeReply outcome = whole.contains(one) ? released.next() : SlotRelay.DECLINED;
+            if (outcome.equals(SlotRelay.DECLINED)) {
+                drop(one.keys());
+            }
+            group.outcomes().add(outcome);
+        }
+    }
+
+    private void drop(List<byte[]> copies) throws IOException {
+        List<NodeReply> replies = ask(ready(target), SlotRelay.drop(copies));
+        if (replies.stream().anyMatch(NodeReply.Error.class::isInstance)) {
+            throw new IOException("Copies could not be taken away");
+        }
+    }
+
+    private static List<NodeReply> ask(DirectSocket socket, List<NodeCommand> commands) throws IOException {
+        socket.write(commands);
+        return socket.replies(commands.size());
+    }
+
+    @Override
+    public void close() {
+        source.close();
+        target.close();
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,477 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
+import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.MemberTrust.Logins;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SecretLabels;
+import org.clusterarium.model.deployment.SecretParameters;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * The gateway: lettuce for observers, {@link SocketTransport} for operations; RESP2, so that every server version answers in the same shape. Stages
+ * complete on the threads of the connections.
+ */
+public final class ServerGateway implements ClusterGateway, WorkGateway {
+    private static final NodeCommand SYNC = NodeCommand.of("SYNC");
+
+    private static final NodeReply NOT_SENT = new NodeReply.Error("NOTSENT something before it failed");
+    /** A server takes seconds for a very large value. The same writer would fail at it again and again. */
+    private static final long WRITE_TIMEOUT_MILLIS = 30_000;
+    /** In the window, a person ends what takes too long. */
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
+
+    private final MemberTrust trust;
+    private final Logins logins;
+    private final GatewayOptions options;
+    private final SocketTransport direct;
+    private final Transport polling;
+    private final AtomicLong exchanges = new AtomicLong();
+    private final SecretLabels labels = new SecretLabels();
+    private final CommandCount count = new CommandCount();
+    private final ClusterGateway single;
+    private final Duration typedTimeout;
+    private volatile ConnectionMode mode;
+    private volatile AddressMap routes;
+    private volatile boolean closed;
+
+    public ServerGateway(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
+        this(GatewayOptions.plain(mode, secrets, limits));
+    }
+
+    public ServerGateway(GatewayOptions options) {
+        this(options, false);
+    }
+
+    private ServerGateway(GatewayOptions given, boolean isBrief) {
+        this.trust = new MemberTrust(given.limits().connectTimeout());
+        this.logins = new Logins(given.secrets(), trust);
+        this.options = given.withSecrets(logins);
+        this.mode = options.mode();
+        this.routes = options.routes();
+        this.direct = new SocketTransport(options);
+        this.typedTimeout = isBrief ? options.limits().commandTimeout() : MAX_TIMEOUT;
+        this.polling = isBrief ? direct : new LettuceTransport(options);
+        this.single = new View(CommandPolicy::permits, false, polling);
+    }
+
+    /** Makes a gateway without Lettuce, for a command that is over in a second. */
+    public static ServerGateway forCommandLine(GatewayOptions options) {
+        return new ServerGateway(options, true);
+    }
+
+    /**
+     * From now on the password goes to these addresses, and to others that only nodes have named if enough members list them.
+     *
+     * @param named by a person, or reached in an earlier session
+     */
+    public void trustOnly(Collection<NodeAddress> named) {
+        trust.named(named);
+        trust.named(options.routes().entries().stream()
+                .map(AddressMap.Entry::reachable)
+                .toList());
+    }
+
+    /** How long a command line waits for a reply from now on: not long while it looks around, because a server that hangs is to be named soon. */
+    public void timeout(Duration timeout) {
+        direct.timeout(timeout);
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return mode;
+    }
+
+    /** Holds for every command sent from now on. */
+    public void switchTo(ConnectionMode newMode) {
+        mode = newMode;
+    }
+
+    public AddressMap routes() {
+        return routes;
+    }
+
+    /** Where nodes are reached from now on; connections that exist stay. */
+    public void routes(AddressMap newRoutes) {
+        routes = newRoutes;
+    }
+
+    /** {@inheritDoc} Connections to it are made anew. */
+    @Override
+    public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
+        logins.set(server, secret);
+        hangUp(server);
+    }
+
+    @Override
+    public void logInAsUsual(NodeAddress server) {
+        if (logins.forget(server)) {
+            hangUp(server);
+        }
+    }
+
+    private void hangUp(NodeAddress server) {
+        direct.hangUp(server);
+        polling.hangUp(server);
+    }
+
+    /** Sends to where the node that announces the address is reached, as {@link #routes()} says. */
+    @Override
+    public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+        return single.send(node, command);
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+        return single.sendAll(node, commands);
+    }
+
+    @Override
+    public OwnCommands own(NodeAddress node) {
+        return single.own(node);
+    }
+
+    @Override
+    public Optional<Subscription> subscribe(NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+        if (closed || !CommandPolicy.permits(mode, command)) {
+            throw new CommandRefusedException(command, mode);
+        }
+        options.listener().sendingAll(List.of(Exchange.look(exchanges.incrementAndGet(), mode, server, command)));
+        return Optional.of(Subscription.begin(options, server, command, heard));
+    }
+
+    /** {@inheritDoc} Its commands are marked. */
+    @Override
+    public ClusterGateway forPolling() {
+        return new View(CommandPolicy::permitsLook, true, polling);
+    }
+
+    /** The gateway with which a lab asks its nodes for one key again and again. The commands count as polls. */
+    public ClusterGateway onFollowedKey() {
+        return new View(CommandPolicy::permits, true, direct);
+    }
+
+    /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
+    @Override
+    public ClusterGateway forSteps() {
+        return new View(CommandPolicy::permitsStep, false, direct);
+    }
+
+    /** The gateway for a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
+    public ClusterGateway onKeys() {
+        return new View(CommandPolicy::permitsOnKey, false, direct);
+    }
+
+    /**
+     * The gateway for a command that a person typed; {@link Verdict} decides whether it may be sent. It has a connection of its own at each node, so that it
+     * delays nothing else. Logs keep the size
+     * of its reply, not the reply.
+     *
+     * @param traits of a command, as the server's own table gives them
+     * @return closing it ends the command, and nothing else
+     */
+    public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
+        return new TypedView(traits, new SingleUseTransport(options, typedTimeout));
+    }
+
+    /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
+    @Override
+    public long download(NodeAddress node, OutputStream sink) throws IOException {
+        requireOperating(SYNC);
+        return downloadOnRequest(node, sink);
+    }
+
+    @Override
+    public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
+        NodeAddress there = routes.reachable(node);
+        return recorded(there, SYNC, size -> NodeReply.Text.OK, () -> {
+            try (DirectSocket socket = DirectSocket.open(options, there)) {
+                return new RdbDownload(socket, there).to(sink, RdbDownload.LARGE_BYTES);
+            }
+        });
+    }
+
+    @Override
+    public NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
+        requireOperating(CommandFeed.MONITOR);
+        NodeAddress there = routes.reachable(node);
+        try {
+            return recorded(
+                    there, CommandFeed.MONITOR, reply -> reply, () -> CommandFeed.of(options, there, most, taker));
+        } catch (IOException e) {
+            return FailureText.reply(e);
+        }
+    }
+
+    /** {@inheritDoc} Recorded as one command, for there are millions. */
+    @Override
+    public KeyWriter writer(NodeAddress node) throws IOException {
+        if (!CommandPolicy.permitsStep(mode, SlotRelay.COPY)) {
+            throw new CommandRefusedException(SlotRelay.COPY, mode);
+        }
+        NodeAddress there = routes.reachable(node);
+        return recorded(there, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+            DirectSocket socket = DirectSocket.open(options, there);
+            socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
+            return socket;
+        });
+    }
+
+    /**
+     * A connection for a migration. No allow-list applies to it, because a migration passes on each write of the source.
+     *
+     * @param server where it is reached
+     * @param purpose what the logs get for the connection
+     */
+    public DirectSocket forMigration(NodeAddress server, NodeCommand purpose) throws IOException {
+        requireOperating(purpose);
+        log(server, purpose);
+        return DirectSocket.open(options, server);
+    }
+
+    /**
+     * Tells the logs of a command that the caller is about to send over a connection of its own.
+     *
+     * @throws IllegalStateException if the audit log cannot be written
+     */
+    public List<Exchange> log(NodeAddress server, NodeCommand command) {
+        List<Exchange> exchange = List.of(new Exchange(
+                exchanges.incrementAndGet(), mode, server, command, false, !CommandPolicy.changesNothing(command)));
+        options.listener().sendingAll(exchange);
+        return exchange;
+    }
+
+    private void requireOperating(NodeCommand command) {
+        if (mode == ConnectionMode.OBSERVE) {
+            throw new CommandRefusedException(command, ConnectionMode.OBSERVE);
+        }
+    }
+
+    private interface SocketWork<T> {
+        T run() throws IOException;
+    }
+
+    /** Logs work on a connection of its own as one command. */
+    private <T> T recorded(NodeAddress server, NodeCommand command, Function<T, NodeReply> outcome, SocketWork<T> work)
+            throws IOException {
+        List<Exchange> exchange = log(server, command);
+        try {
+            T result = work.run();
+            options.listener().answeredAll(exchange, List.of(outcome.apply(result)));
+            return result;
+        } catch (IOException e) {
+            options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
+            throw e;
+        }
+    }
+
+    private CompletionStage<List<NodeReply>> exchange(
+            NodeAddress node,
+            List<NodeCommand> commands,
+            ConnectionMode now,
+            View view,
+            Supplier<CompletionStage<List<NodeReply>>> send) {
+        if (closed) {
+            return CompletableFuture.failedFuture(new IllegalStateException("The gateway was closed"));
+        }
+        List<Exchange> all = new ArrayList<>(commands.size());
+        for (NodeCommand command : commands) {
+            all.add(new Exchange(
+                    exchanges.incrementAndGet(), now, node, command, view.watching, view.changes(now, command)));
+        }
+        try {
+            options.listener().sendingAll(all);
+        } catch (IllegalStateException notRecorded) {
+            return CompletableFuture.failedFuture(notRecorded);
+        }
+        count.sending(commands);
+        return send.get().thenApply(answers -> {
+            count.answered(node, commands, answers.size());
+            List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
+            List<NodeReply> logged = new ArrayList<>(replies);
+            logged.replaceAll(view::kept);
+            while (logged.size() < all.size()) {
+                logged.add(NOT_SENT);
+            }
+            options.listener().answeredAll(all, logged);
+            return replies;
+        });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        direct.close();
+        polling.close();
+        options.tunnel().close();
+        options.listener().closed();
+    }
+
+    /** A gateway to these servers with the allow-list and the transport of one purpose. */
+    private class View implements ClusterGateway {
+        private final BiPredicate<ConnectionMode, NodeCommand> policy;
+        private final boolean watching;
+        private final Transport transport;
+
+        View(BiPredicate<ConnectionMode, NodeCommand> policy, boolean watching, Transport transport) {
+            this.policy = policy;
+            this.watching = watching;
+            this.transport = transport;
+        }
+
+        @Override
+        public ConnectionMode mode() {
+            return ServerGateway.this.mode();
+        }
+
+        @Override
+        public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+            return sendAll(node, List.of(command)).thenApply(replies -> replies.get(0));
+        }
+
+        @Override
+        public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+            NodeAddress there = reachable(node);
+            return permitted(there, commands, () -> transport.send(there, commands));
+        }
+
+        @Override
+        public CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
+            NodeAddress there = reachable(node);
+            return permitted(there, ClusterGateway.flat(groups), () -> direct.sendInTurn(there, groups));
+        }
+
+        @Override
+        public CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
+            return policy.test(mode, SlotRelay.COPY)
+                    ? direct.canRelay(reachable(source), reachable(target))
+                    : CompletableFuture.completedStage(false);
+        }
+
+        /** Recorded as what the servers carry out: first the target, then the source. */
+        @Override
+        public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
+            SlotRelay there =
+                    new SlotRelay(reachable(relay.source()), reachable(relay.target()), relay.owner(), relay.loads());
+            return permitted(
+                    there.target(),
+                    there.atTarget(),
+                    () -> permitted(
+                                    there.source(),
+                                    there.atSource(),
+                                    () -> direct.relay(there).thenApply(KeyRelay::perCommand))
+                            .thenApply(KeyRelay::perSlot));
+        }
+
+        @Override
+        public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
+            NodeAddress there = reachable(node);
+            return permitted(there, List.of(question), () -> direct.aside(there, question))
+                    .thenApply(List::getFirst);
+        }
+
+        @Override
+        public OwnCommands own(NodeAddress node) {
+            return count.of(reachable(node));
+        }
+
+        @Override
+        public void heard(NodeAddress node, ClusterTopology view, Set<String> histories) {
+            trust.heard(reachable(node), view, histories, routes);
+        }
+
+        @Override
+        public void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
+            trust.guessed(addresses, areLikely);
+        }
+
+        private NodeAddress reachable(NodeAddress node) {
+            return watching ? node : routes.reachable(node);
+        }
+
+        private CompletionStage<List<NodeReply>> permitted(
+                NodeAddress there, List<NodeCommand> commands, Supplier<CompletionStage<List<NodeReply>>> send) {
+            ConnectionMode now = mode;
+            for (NodeCommand command : commands) {
+                if (!policy.test(now, command)) {
+                    return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
+                }
+            }
+            return exchange(there, commands, now, this, send);
+        }
+
+        boolean changes(ConnectionMode now, NodeCommand command) {
+            boolean isLook = watching && command.name().equals("SELECT");
+            return !isLook && !CommandPolicy.changesNothing(command);
+        }
+
+        /** What logs get of a reply. */
+        NodeReply kept(NodeReply reply) {
+            return reply;
+        }
+
+        @Override
+        public void close() {
+            ServerGateway.this.close();
+        }
+    }
+
+    private final class TypedView extends View {
+        private final Function<NodeCommand, Set<String>> traits;
+        private final Transport own;
+
+        TypedView(Function<NodeCommand, Set<String>> traits, Transport own) {
+            super(
+                    (now, command) ->
+                            Verdict.of(now, command, traits.apply(command)).isPermitted(),
+                    false,
+                    own);
+            this.traits = traits;
+            this.own = own;
+        }
+
+        @Override
+        boolean changes(ConnectionMode now, NodeCommand command) {
+            return Verdict.of(now, command, traits.apply(command)) != Verdict.SEND;
+        }
+
+        @Override
+        NodeReply kept(NodeReply reply) {
+            return reply instanceof NodeReply.Text text && !text.equals(NodeReply.Text.OK)
+                    ? NodeReply.Text.of("(" + text.bytes().length + " bytes)")
+                    : reply;
+        }
+
+        @Override
+        public void close() {
+            own.close();
+        }
+    }
+}

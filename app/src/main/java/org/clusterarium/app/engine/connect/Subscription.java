@@ -1,0 +1,104 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Hears what a server publishes, on a thread of its own, until it is closed or the connection is lost. */
+public final class Subscription implements AutoCloseable {
+    /** After so long without a message the server is asked for a sign of life; after twice that it is lost. */
+    private static final int SILENCE_MILLIS = 10_000;
+
+    private static final List<NodeCommand> PING = List.of(NodeCommand.of("PING"));
+
+    private final NodeAddress server;
+    private final NodeCommand command;
+    private final BiConsumer<String, String> heard;
+    private @Nullable DirectSocket socket;
+    private boolean closed;
+
+    private Subscription(NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+        this.server = server;
+        this.command = command;
+        this.heard = heard;
+    }
+
+    /**
+     * Begins to connect. Never blocks and never fails: a server that cannot be heard is {@link #isOver()}.
+     *
+     * @param server where it is reached
+     * @param command SUBSCRIBE or PSUBSCRIBE
+     * @param heard gets channel and message of each
+     */
+    static Subscription begin(
+            GatewayOptions options, NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+        Subscription subscription = new Subscription(server, command, heard);
+        Thread.ofVirtual().name("hears-" + server.hostAndPort()).start(() -> subscription.run(options));
+        return subscription;
+    }
+
+    private void run(GatewayOptions options) {
+        try (DirectSocket opened = DirectSocket.open(options, server)) {
+            if (!opened(opened)) {
+                return;
+            }
+            opened.timeout(SILENCE_MILLIS);
+            opened.write(List.of(command));
+            boolean isAsked = false;
+            while (!isOver()) {
+                try {
+                    hear(opened.reply());
+                    isAsked = false;
+                } catch (SocketTimeoutException silence) {
+                    if (isAsked) {
+                        return;
+                    }
+                    opened.write(PING);
+                    isAsked = true;
+                }
+            }
+        } catch (IOException | RuntimeException lost) {
+            System.getLogger(Subscription.class.getName())
+                    .log(System.Logger.Level.DEBUG, "{0} is not heard any more: {1}", server.hostAndPort(), lost);
+        } finally {
+            close();
+        }
+    }
+
+    private synchronized boolean opened(DirectSocket fresh) {
+        socket = fresh;
+        return !closed;
+    }
+
+    /** {@code message <channel> <text>}, or {@code pmessage <pattern> <channel> <text>}; all else only confirms something. */
+    private void hear(NodeReply reply) {
+        List<NodeReply> items = reply.items();
+        if (items.size() > 2) {
+            String kind = items.get(0).text().orElse("");
+            if (kind.endsWith("message")) {
+                String channel = items.get(items.size() - 2).name().orElse("");
+                heard.accept(channel, items.getLast().name().orElse(""));
+            }
+        } else if (reply instanceof NodeReply.Error) {
+            close();
+        }
+    }
+
+    /** Whether nothing more will be heard. */
+    public synchronized boolean isOver() {
+        return closed;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (socket != null) {
+            socket.close();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.text.OperatingSystem;
+
+/** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
+public final class SystemCommands {
+    private static final int TIMEOUT_SECONDS = 30;
+    private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
+    /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
+    private static final String TOAST = String.join(
+            ";",
+            "$m=[Windows.UI.Notifications.ToastNotificationManager,Windows.UI.Notifications,ContentType=WindowsRuntime]",
+            "$x=$m::GetTemplateContent('ToastText02')",
+            "$t=$x.GetElementsByTagName('text')",
+            "$t.Item(0).InnerText=$env:CLUSTERARIUM_TITLE",
+            "$t.Item(1).InnerText=$env:CLUSTERARIUM_TEXT",
+            "$m::CreateToastNotifier('{1AC14E77-02E7-4E5D-B744-2EB1AE5198B7}\\WindowsPowerShell\\v1.0\\powershell.exe')"
+                    + ".Show([Windows.UI.Notifications.ToastNotification]::new($x))");
+
+    private SystemCommands() {}
+
+    /** @throws IOException if the system has no program for it, or that program fails */
+    public static void showOnDesktop(String title, String text) throws IOException, InterruptedException {
+        run(onDesktop(SYSTEM, title, text), Map.of("CLUSTERARIUM_TITLE", title, "CLUSTERARIUM_TEXT", text), "");
+    }
+
+    public static List<String> onDesktop(OperatingSystem system, String title, String text) {
+        if (system == OperatingSystem.WINDOWS) {
+            return List.of("powershell", "-NoProfile", "-NonInteractive", "-Command", TOAST);
+        } else if (system == OperatingSystem.MACOS) {
+            String script = "on run a\ndisplay notification (item 2 of a) with title (item 1 of a)\nend run";
+            return List.of("osascript", "-e", script, "--", title, text);
+        }
+        // the body is markup
+        String plain = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return List.of("notify-send", "--app-name=Clusterarium", "--icon=dialog-warning", "--", title, plain);
+    }
+
+    /** @throws IOException if it ends with an error, or not within 30 seconds */
+    public static void inShell(String line, Map<String, String> variables, String input)
+            throws IOException, InterruptedException {
+        run(
+                SYSTEM == OperatingSystem.WINDOWS ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),
+                variables,
+                input);
+    }
+
+    private static void run(List<String> command, Map<String, String> variables, String input)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        // the passwords of the servers are not its business
+        builder.environment().keySet().removeIf(name -> name.matches("(REDISCLI|CLUSTERARIUM).*_(AUTH|PASSWORD)"));
+        builder.environment().putAll(variables);
+        Process process = start(builder);
+        Thread.startVirtualThread(() -> feed(process, input));
+        try {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException(command.getFirst() + " did not end within " + TIMEOUT_SECONDS + " s");
+            } else if (process.exitValue() != 0) {
+                throw new IOException(command.getFirst() + " ended with exit code " + process.exitValue());
+            }
+        } finally {
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    private static Process start(ProcessBuilder builder) throws IOException {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new IOException(builder.command().getFirst() + " could not be started", e);
+        }
+    }
+
+    private static void feed(Process process, String input) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write((input + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException unread) {
+            // a command need not read its input
+        }
+    }
+}

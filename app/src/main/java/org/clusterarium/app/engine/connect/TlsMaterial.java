@@ -1,0 +1,80 @@
+package org.clusterarium.app.engine.connect;
+
+import io.lettuce.core.SslOptions;
+import io.lettuce.core.SslVerifyMode;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.util.NetUtil;
+import java.io.File;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** TLS settings in lettuce's words. */
+final class TlsMaterial {
+    private TlsMaterial() {}
+
+    static SslOptions options(TlsSettings tls) {
+        SslOptions.Builder options = SslOptions.builder().jdkSslProvider();
+        if (!tls.caFile().isEmpty()) {
+            options.trustManager(new File(tls.caFile()));
+        }
+        if (!tls.certificateFile().isEmpty()) {
+            options.keyManager(new File(tls.certificateFile()), new File(tls.keyFile()), new char[0]);
+        }
+        if (hasName(tls)) {
+            options.sslParameters(() -> named(new SSLParameters(), tls));
+        }
+        return options.build();
+    }
+
+    /** The socket with TLS on it; the handshake has been made. */
+    static Socket secured(Socket plain, NodeAddress node, TlsSettings tls) throws IOException {
+        try {
+            SslContextBuilder context = options(tls).createSslContextBuilder();
+            if (tls.verification() == Verification.NOTHING) {
+                context.trustManager(InsecureTrustManagerFactory.INSTANCE);
+            }
+            SSLContext made = ((JdkSslContext) context.build()).context();
+            SSLSocket socket = (SSLSocket) made.getSocketFactory().createSocket(plain, node.host(), node.port(), true);
+            SSLParameters parameters = named(socket.getSSLParameters(), tls);
+            if (tls.verification() == Verification.FULL) {
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            }
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            return socket;
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+    }
+
+    static SslVerifyMode verification(TlsSettings tls) {
+        return switch (tls.verification()) {
+            case FULL -> SslVerifyMode.FULL;
+            case CHAIN -> SslVerifyMode.CA;
+            case NOTHING -> SslVerifyMode.NONE;
+        };
+    }
+
+    private static boolean hasName(TlsSettings tls) {
+        return !tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName());
+    }
+
+    /** Adds the name for SNI. */
+    private static SSLParameters named(SSLParameters parameters, TlsSettings tls) {
+        if (hasName(tls)) {
+            parameters.setServerNames(List.of(new SNIHostName(tls.serverName())));
+        }
+        return parameters;
+    }
+}

@@ -1,0 +1,25 @@
+package org.clusterarium.app.engine.connect;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** The connections over which a gateway sends permitted commands. */
+interface Transport extends AutoCloseable {
+    /**
+     * Sends commands together. Never blocks.
+     *
+     * @param node where it is reached
+     * @return the replies in order; never fails
+     */
+    CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands);
+
+    /** Ends the connection to a node; the next command makes a new one. */
+    void hangUp(NodeAddress node);
+
+    /** What is under way is answered as lost. */
+    @Override
+    void close();
+}

@@ -1,0 +1,196 @@
+package org.clusterarium.app.engine.history;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.embeddednode.driver.BusyFiles;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * The SQLite file of the history, readable by this user only. Any number of processes may have it open. A damaged file is renamed, and a new one begins: it may
+ * still hold what a person wants to save.
+ */
+final class Database implements AutoCloseable {
+    private static final int VERSION = 1;
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int KIND_OF_ERROR = 0xff;
+    private static final String[] SCHEMA = {
+        "create table deployment(id integer primary key, name text not null unique)",
+        "create table node(id integer primary key, deployment integer not null, name text not null, unique(deployment, name))",
+        "create table block(node integer not null, tier integer not null, start integer not null, data blob not null,"
+                + " primary key(node, tier, start))",
+        "create table incident(deployment integer not null, start integer not null, finish integer, data text not null,"
+                + " primary key(deployment, start))",
+        "create table topology(deployment integer not null, time integer not null, data blob not null,"
+                + " primary key(deployment, time))",
+        "create table slots(deployment integer not null, start integer not null, data blob not null,"
+                + " primary key(deployment, start))",
+        "pragma user_version = " + VERSION
+    };
+
+    private final Path file;
+    private final Clock clock;
+    private @Nullable Connection open;
+    private @Nullable Object openFile;
+
+    /** Some statements, which may run twice if the file was damaged. */
+    @FunctionalInterface
+    interface Work<T> {
+        T on(Connection connection) throws SQLException, IOException;
+    }
+
+    /** The file is made with the first use. */
+    Database(Path file, Clock clock) {
+        this.file = file;
+        this.clock = clock;
+    }
+
+    /** Carries out everything or nothing, also if the process dies in between. */
+    synchronized <T> T change(Work<T> work) throws IOException {
+        return use(connection -> {
+            connection.setAutoCommit(false);
+            try {
+                T result = work.on(connection);
+                connection.setAutoCommit(true);
+                return result;
+            } catch (SQLException | IOException | RuntimeException e) {
+                // undoes what was done; a full disk may have ended the transaction already, of which the driver knows
+                // nothing
+                close();
+                throw e;
+            }
+        });
+    }
+
+    /** Only looks. */
+    synchronized <T> T use(Work<T> work) throws IOException {
+        try {
+            return work.on(connection());
+        } catch (SQLException e) {
+            if (!isDamage(e)) {
+                throw new IOException("The history " + file + " cannot be used: " + e.getMessage(), e);
+            }
+            putAside(e);
+        } catch (DamagedException e) {
+            putAside(e);
+        }
+        try {
+            return work.on(connection());
+        } catch (SQLException e) {
+            throw new IOException("The history " + file + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        Connection connection = open;
+        open = null;
+        if (connection != null) {
+            try {
+                connection.close();
+            } catch (SQLException e) {
+                LoggerFactory.getLogger(Database.class).warn("The history was not closed: {}", e.getMessage());
+            }
+        }
+    }
+
+    /** Another process may have put the file aside meanwhile, or a person deleted it. */
+    private Connection connection() throws SQLException, IOException {
+        Connection known = open;
+        if (known != null && Objects.equals(openFile, key())) {
+            return known;
+        }
+        close();
+        if (!Files.exists(file)) {
+            OwnerOnly.folder(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+            OwnerOnly.create(file);
+        }
+        SQLiteConfig config = new SQLiteConfig();
+        config.setBusyTimeout(TIMEOUT_MILLIS);
+        config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        Connection connection = config.createConnection("jdbc:sqlite:" + file);
+        open = connection;
+        openFile = key();
+        prepare(connection);
+        return connection;
+    }
+
+    private void prepare(Connection connection) throws SQLException, IOException {
+        if (version(connection) == VERSION) {
+            return;
+        }
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            // another process may have been quicker
+            int version = version(connection);
+            if (version > VERSION) {
+                throw new IOException("The history " + file + " was written by a later version of this program");
+            }
+            for (String line : version == 0 ? SCHEMA : new String[0]) {
+                statement.execute(line);
+            }
+            connection.setAutoCommit(true);
+        } catch (SQLException | IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static int version(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery("pragma user_version")) {
+            return result.getInt(1);
+        }
+    }
+
+    private static boolean isDamage(SQLException e) {
+        if (!(e instanceof SQLiteException error)) {
+            return false;
+        }
+        int code = error.getResultCode().code & KIND_OF_ERROR;
+        return code == SQLiteErrorCode.SQLITE_CORRUPT.code || code == SQLiteErrorCode.SQLITE_NOTADB.code;
+    }
+
+    private void putAside(Exception damage) throws IOException {
+        Object damaged = openFile;
+        close();
+        if (!Objects.equals(damaged, key())) {
+            return;
+        }
+        String time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
+        Path aside = file.resolveSibling(file.getFileName() + ".damaged-" + time);
+        for (String part : new String[] {"-wal", "-shm", ""}) {
+            Path from = file.resolveSibling(file.getFileName() + part);
+            if (Files.exists(from)) {
+                BusyFiles.retry(() -> Files.move(from, aside.resolveSibling(aside.getFileName() + part)));
+            }
+        }
+        LoggerFactory.getLogger(Database.class)
+                .warn(
+                        "The history is damaged ({}). It was renamed to {}, and a new one begins.",
+                        damage.getMessage(),
+                        aside);
+    }
+
+    /** Tells files apart that had the same name one after the other. Opening the file would end SQLite's own locks on it. */
+    private @Nullable Object key() throws IOException {
+        return Files.exists(file)
+                ? Files.readAttributes(file, BasicFileAttributes.class).fileKey()
+                : null;
+    }
+}

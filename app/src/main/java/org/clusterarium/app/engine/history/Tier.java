@@ -1,0 +1,48 @@
+package org.clusterarium.app.engine.history;
+
+import java.util.concurrent.TimeUnit;
+
+/** Figures by minute for a week, and by hour for a year. */
+enum Tier {
+    /** One number for each metric. */
+    MINUTE(TimeUnit.MINUTES, 1_440, 7 * 1_440, 60),
+    /** Average and maximum of each metric. */
+    HOUR(TimeUnit.HOURS, 240, 366 * 24, 24);
+
+    private final TimeUnit unit;
+    private final int blockLength;
+    private final int kept;
+    private final int mostParts;
+
+    Tier(TimeUnit unit, int blockLength, int kept, int mostParts) {
+        this.unit = unit;
+        this.blockLength = blockLength;
+        this.kept = kept;
+        this.mostParts = mostParts;
+    }
+
+    /** The number of the minute or hour since 1970. */
+    long number(long micros) {
+        return Math.floorDiv(micros, unit.toMicros(1));
+    }
+
+    /** Its beginning. */
+    long micros(long number) {
+        return unit.toMicros(number);
+    }
+
+    /** So many minutes or hours lie in one block when they are packed. Blocks begin at multiples of it. */
+    int blockLength() {
+        return blockLength;
+    }
+
+    /** So many minutes or hours are kept. */
+    int kept() {
+        return kept;
+    }
+
+    /** So many small blocks may wait until they are packed: rewriting a large block costs more than reading some small ones. */
+    int mostParts() {
+        return mostParts;
+    }
+}

@@ -1,0 +1,137 @@
+package org.clusterarium.app.engine.key;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.KeyDetails;
+import org.clusterarium.model.key.KeyId;
+import org.clusterarium.model.key.KeyProblem;
+import org.clusterarium.model.key.KeyQuestions;
+import org.clusterarium.model.key.KeyRefusedException;
+import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Walks through the keys of all masters at the same time, or of one slot, at a pace that clients do not feel. */
+final class KeyScan {
+    /** Names at which a server looks before it answers. */
+    private static final int AT_ONCE = 1_000;
+    /** To describe a key takes a server some microseconds. */
+    private static final int KEYS_PER_PIPELINE = 20;
+
+    private static final int KEYS_PER_SECOND = 400;
+
+    private final ClusterGateway gateway;
+    private final KeySearch search;
+    private final KeySearch.Listener listener;
+    private final Set<KeyId> found = new HashSet<>();
+    private long seen;
+    private long all;
+
+    KeyScan(ClusterGateway gateway, KeySearch search, KeySearch.Listener listener) {
+        this.gateway = gateway;
+        this.search = search;
+        this.listener = listener;
+    }
+
+    /** Blocks. Fails if a master does not answer, when the others are done. */
+    void of(List<NodeAddress> masters) {
+        for (NodeAddress master : masters) {
+            all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
+        }
+        CompletableFuture.allOf(masters.stream()
+                        .map(master -> CompletableFuture.runAsync(() -> walk(master), Thread::startVirtualThread))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
+    /** Blocks. Finds at most 1,000 keys. */
+    void ofSlot(int slot, NodeAddress master) {
+        NodeReply names =
+                ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(AT_ONCE, search.most())));
+        List<byte[]> keys = required(master, names).texts();
+        list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE), keys.size());
+    }
+
+    /** Tells the listener of keys until it has enough. The server is not asked about the others. */
+    private void list(List<byte[]> names, NodeAddress master, RequestPace pace, long total) {
+        for (int from = 0; from < names.size() && isWanted(); from += KEYS_PER_PIPELINE) {
+            List<KeyId> part = names.subList(from, Math.min(names.size(), from + KEYS_PER_PIPELINE)).stream()
+                    .map(name -> KeyId.of(name, search.database()))
+                    .toList();
+            if (search.withFacts()) {
+                pace.await(part.size());
+                describe(part, master);
+            } else {
+                part.forEach(key -> tell(key, master, Optional.empty()));
+            }
+            reached(part.size(), total);
+        }
+    }
+
+    private void describe(List<KeyId> keys, NodeAddress master) {
+        List<NodeReply> replies = ask(
+                master,
+                keys.stream().flatMap(key -> KeyQuestions.about(key).stream()).toList());
+        int each = replies.size() / keys.size();
+        for (int i = 0; i < keys.size(); i++) {
+            List<NodeReply> about = replies.subList(i * each, (i + 1) * each);
+            // without an answer to TYPE and PTTL, the key would seem to never expire
+            boolean isTold = about.get(0).isOk() && about.get(1).isOk();
+            tell(keys.get(i), master, isTold ? KeyQuestions.facts(about, new NodeReply.Nil()) : Optional.empty());
+        }
+    }
+
+    private List<NodeReply> ask(NodeAddress master, List<NodeCommand> questions) {
+        return gateway.sendAll(master, search.database(), questions)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private NodeReply ask(NodeAddress master, NodeCommand question) {
+        return ask(master, List.of(question)).getFirst();
+    }
+
+    private static NodeReply required(NodeAddress master, NodeReply reply) {
+        if (!(reply instanceof NodeReply.Array)) {
+            throw new KeyRefusedException(KeyProblem.REFUSED, master.hostAndPort() + ": " + reply.complaint());
+        }
+        return reply;
+    }
+
+    private void walk(NodeAddress master) {
+        RequestPace pace = RequestPace.of(search.perSecond(), 1);
+        RequestPace describing = RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE);
+        String cursor = "0";
+        do {
+            pace.await(1);
+            NodeReply reply = ask(master, NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", AT_ONCE));
+            List<NodeReply> page = required(master, reply).items();
+            cursor = page.getFirst().text().orElse("0");
+            List<byte[]> names = page.get(1).texts();
+            list(names, master, describing, all);
+            reached(Math.max(0, AT_ONCE - names.size()), all);
+        } while (!cursor.equals("0") && isWanted());
+    }
+
+    private synchronized boolean isWanted() {
+        return found.size() < search.most() && listener.isWanted();
+    }
+
+    /** Servers may name a key twice. */
+    private synchronized void tell(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
+        if (found.size() < search.most() && found.add(key)) {
+            listener.found(new KeySearch.Match(key, master, facts));
+        }
+    }
+
+    private synchronized void reached(int more, long total) {
+        seen = Math.min(seen + more, total);
+        listener.reached(seen, total);
+    }
+}

@@ -1,0 +1,410 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
+import org.clusterarium.embeddednode.data.rdb.SameValue;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationStatus.Difference;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares all keys of both sides on a thread of its own, and has those that differ copied again. Without a stream, this is also how keys are copied.
+ *
+ * <p>While clients write, keys differ only because the target is a moment behind. A key counts as a difference if it still differs when the target has caught
+ * up, and no command has changed it meanwhile. It is read again after its repair.
+ */
+final class Comparison implements AutoCloseable {
+    private static final int MAX_SUSPECTS = 2_000;
+    private static final int MAX_REPAIRS = 3;
+    private static final long WAIT_MILLIS = 5;
+    private static final long IDLE_MILLIS = 25;
+    private static final long BETWEEN_SCANS_MILLIS = 1_000;
+    /** A key that expires so soon may be gone on one side only. */
+    private static final long EXPIRING_MILLIS = 2_000;
+
+    private final Direction run;
+    private final Progress progress;
+    private final Links source;
+    private final Links target;
+    /** Grows whenever the target may have become wrong. */
+    private final AtomicInteger doubts = new AtomicInteger(1);
+    /** Whether each key has changed since it was read the second time. */
+    private final Map<Key, Boolean> watched = new ConcurrentHashMap<>();
+
+    private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
+    /** Differences that must be read back, and whether the follower has copied each. */
+    private final Map<Key, Boolean> repairs = new ConcurrentHashMap<>();
+
+    private final Set<Key> unequal = new LinkedHashSet<>();
+    private volatile int cleared;
+    private volatile int started;
+    private volatile long lastChanges;
+    private volatile boolean isClosed;
+    private volatile Optional<MigrationException> failure = Optional.empty();
+    private long changes;
+    private boolean isLossExcluded;
+
+    /**
+     * @param kind empty if the key is copied again without being a difference
+     * @param isNew false if it was repaired before
+     */
+    private record Suspect(Key key, Optional<Difference.Kind> kind, boolean isNew) {}
+
+    /** Ends a pass that would prove nothing. */
+    private static final class RestartException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    Comparison(Direction run) {
+        this.run = run;
+        this.progress = run.progress;
+        this.source = new Links(run.from, "DUMP");
+        this.target = new Links(run.to, "DUMP");
+    }
+
+    void start() {
+        Thread.ofPlatform().daemon().name("migration-comparison").start(this::work);
+    }
+
+    /** All keys must be compared again. */
+    void isDue() {
+        doubts.incrementAndGet();
+    }
+
+    /** Whether all keys were compared since the last doubt, and the follower has taken the result. */
+    boolean isDone() {
+        return cleared == doubts.get() && suspects.isEmpty();
+    }
+
+    /** Keys that the last complete pass had copied again. */
+    long lastChanges() {
+        return lastChanges;
+    }
+
+    /** Commands have changed these keys in the target. */
+    void changed(Collection<Key> keys) {
+        if (!watched.isEmpty()) {
+            keys.forEach(key -> watched.replace(key, true));
+        }
+    }
+
+    /** The follower writes these keys anew in its current round. */
+    void copied(Collection<Key> keys) {
+        changed(keys);
+        keys.forEach(key -> repairs.replace(key, true));
+    }
+
+    /** Hands the keys that differ to the follower, which copies them again. Throws what has ended the comparison. */
+    void takeSuspects(Replay replay) {
+        failure.ifPresent(why -> {
+            throw why;
+        });
+        while (replay.staleKeys() < MAX_SUSPECTS && !suspects.isEmpty()) {
+            Suspect suspect = suspects.element();
+            if (Boolean.FALSE.equals(watched.remove(suspect.key()))
+                    && !replay.isInDoubt(suspect.key())
+                    && suspect.kind().isPresent()) {
+                repairs.put(suspect.key(), false);
+                if (suspect.isNew()) {
+                    progress.differs(suspect.key(), suspect.kind().get());
+                }
+            }
+            replay.distrust(suspect.key());
+            // only now: the comparison takes an empty queue to mean that all repairs are listed
+            suspects.remove();
+        }
+    }
+
+    private void work() {
+        while (!isClosed && failure.isEmpty()) {
+            started = doubts.get();
+            try {
+                boolean isScanning = run.streams.isScanning();
+                if ((cleared != started || isScanning) && run.isReadyToCompare()) {
+                    pass();
+                    cleared = started;
+                    for (long until = Pace.millis() + BETWEEN_SCANS_MILLIS; isScanning && Pace.millis() < until; ) {
+                        proceed();
+                        Pace.sleep(WAIT_MILLIS);
+                    }
+                }
+            } catch (RestartException again) {
+                watched.clear();
+            } catch (MigrationException e) {
+                watched.clear();
+                failure = e.isTransient() ? failure : Optional.of(e);
+                Pace.sleep(BETWEEN_SCANS_MILLIS);
+            } catch (RuntimeException | OutOfMemoryError e) {
+                LoggerFactory.getLogger(Comparison.class).debug("The comparison has failed", e);
+                failure = Optional.of(new MigrationException(Kind.FAILED, e.toString()));
+            }
+            Pace.sleep(IDLE_MILLIS);
+        }
+        source.close();
+        target.close();
+    }
+
+    private void pass() {
+        Layout from = run.from.complete();
+        Layout to = run.to.complete();
+        awaitTarget();
+        progress.comparedKeys.set(0);
+        unequal.clear();
+        repairs.clear();
+        changes = 0;
+        isLossExcluded = run.streams.isScanning();
+        if (run.streams.isScanning() && (cleared > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
+            requireNoLoss(from, to);
+        }
+        try (QuickCheck quick = new QuickCheck(run)) {
+            boolean hasExpiries = hasExpiries(source, from) || hasExpiries(target, to);
+            for (NodeAddress master : from.addresses()) {
+                source.scan(master, (all, strings) -> {
+                    List<Key> keys = all.stream()
+                            .filter(key -> run.values.has(key.database()))
+                            .toList();
+                    // only a target that follows shows which strings of the source are short
+                    boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
+                    compareDumps(isQuick ? quick.compare(keys, strings.get(), hasExpiries) : keys);
+                    progress.comparedKeys.addAndGet(keys.size());
+                });
+            }
+            compareDumps(quick.finish());
+            for (NodeAddress master : to.addresses()) {
+                target.scan(master, all -> {
+                    List<Key> keys = all.stream().filter(run.values::isInSource).toList();
+                    paced(keys, page -> findExtra(quick.exist(page)));
+                });
+            }
+            findExtra(quick.finish());
+        }
+        confirm();
+        lastChanges = changes;
+    }
+
+    private static boolean hasExpiries(Links links, Layout layout) {
+        return layout.addresses().stream()
+                .anyMatch(master -> links.info(master, "keyspace").hasVolatileKeys());
+    }
+
+    private void compareDumps(List<Key> keys) {
+        // also waits in a pause if all keys were proven
+        paced(List.of(), none -> {});
+        portions(keys).forEach(portion -> paced(portion, this::compare));
+    }
+
+    private void requireNoLoss(Layout from, Layout to) {
+        long[] copied = new long[HashSlot.COUNT];
+        to.addresses()
+                .forEach(master -> target.scan(
+                        master,
+                        keys -> keys.stream().filter(run.values::isInSource).forEach(key -> copied[key.slot()]++)));
+        for (Layout.Master master : from.masters()) {
+            long keys = source.info(master.address(), "keyspace").keys();
+            run.values.requireNoLoss(
+                    master.address().hostAndPort(),
+                    keys,
+                    master.slots().stream().mapToLong(slot -> copied[slot]).sum());
+        }
+    }
+
+    /** The target tells the sizes if it can, to spare the source. */
+    private List<List<Key>> portions(List<Key> keys) {
+        return run.streams.isScanning()
+                ? KeyValue.portions(source, run.from.last(), keys)
+                : KeyValue.portions(target, run.to.last(), keys);
+    }
+
+    private void paced(List<Key> keys, Consumer<List<Key>> check) {
+        proceed();
+        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MAX_SUSPECTS) {
+            Pace.sleep(WAIT_MILLIS);
+            proceed();
+        }
+        check.accept(keys);
+        progress.pace.used(keys.size());
+        if (unequal.size() >= MAX_SUSPECTS) {
+            confirm();
+        }
+    }
+
+    private void proceed() {
+        if (isClosed || doubts.get() != started) {
+            throw new RestartException();
+        }
+    }
+
+    private void compare(List<Key> keys) {
+        Map<Key, KeyValue> original = read(source, run.from, keys);
+        Map<Key, KeyValue> copy = read(target, run.to, keys);
+        for (Key key : keys) {
+            if (!original.containsKey(key)
+                    || !copy.containsKey(key)
+                    || difference(original.get(key), copy.get(key)).isPresent()) {
+                unequal.add(key);
+            }
+        }
+    }
+
+    private static Map<Key, KeyValue> read(Links links, Side side, Collection<Key> keys) {
+        Map<Key, KeyValue> values = KeyValue.read(links, side.last(), keys, false);
+        if (values.size() < keys.size()) {
+            // slots have moved
+            side.complete();
+        }
+        return values;
+    }
+
+    private void findExtra(List<Key> keys) {
+        Map<Key, NodeReply> found = source.about(run.from.last(), keys, key -> NodeCommand.of("EXISTS", key));
+        keys.stream()
+                .filter(key -> !new NodeReply.Int(1).equals(found.get(key)))
+                .forEach(unequal::add);
+    }
+
+    private Optional<Difference.Kind> difference(KeyValue original, KeyValue copy) {
+        if (original.payload().isEmpty() || copy.payload().isEmpty()) {
+            return original.payload().isEmpty()
+                    ? copy.payload().filter(value -> !run.values.mayLack(value)).map(any -> Difference.Kind.EXTRA)
+                    : original.payload()
+                            .filter(value -> !run.values.mayLack(value))
+                            .map(any -> Difference.Kind.MISSING);
+        } else if (!SameValue.in(original.payload().get(), copy.payload().get(), run.values.comparesFieldExpiry())) {
+            return Optional.of(Difference.Kind.VALUE);
+        }
+        return original.expireAtMillis() == copy.expireAtMillis()
+                ? Optional.empty()
+                : Optional.of(Difference.Kind.EXPIRY);
+    }
+
+    /** Looks at the unequal keys again, after the target has caught up. */
+    private void confirm() {
+        List<Key> keys = List.copyOf(unequal);
+        unequal.clear();
+        for (int round = 0; !keys.isEmpty(); round++) {
+            repair(keys, round == 0);
+            keys = awaitRepairs();
+            if (!keys.isEmpty() && round == MAX_REPAIRS) {
+                giveUp(keys);
+                return;
+            } else if (!keys.isEmpty() && round > 0) {
+                // fields that are expiring differ until both sides have deleted them
+                Pace.sleep(BETWEEN_SCANS_MILLIS);
+            }
+        }
+    }
+
+    /** Returns the keys that were differences, once the follower has copied them. */
+    private List<Key> awaitRepairs() {
+        while (!run.streams.isScanning() && (!suspects.isEmpty() || repairs.containsValue(false))) {
+            proceed();
+            run.streams.arrived();
+            Pace.sleep(1);
+        }
+        List<Key> keys = List.copyOf(repairs.keySet());
+        repairs.clear();
+        return keys;
+    }
+
+    /** Values of modules can differ in their bytes alone, and the user may have accepted that the target evicts keys. */
+    private void giveUp(List<Key> keys) {
+        if (!run.values.accepted().contains(Kind.LOW_MEMORY)) {
+            for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+                read(source, run.from, portion).forEach((key, value) -> {
+                    if (value.payload().filter(PortableValue::isOfModule).isEmpty()) {
+                        throw new MigrationException(
+                                Kind.NOT_REPAIRED, run.to.name(), key.id().name());
+                    }
+                });
+            }
+        }
+        progress.note(Notice.of(
+                Kind.STILL_DIFFERENT, run.to.name(), keys.getFirst().id().name()));
+    }
+
+    private void repair(List<Key> keys, boolean isNew) {
+        for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+            if (run.streams.isScanning() && !run.values.keepsModules()) {
+                portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty(), isNew)));
+                changes += portion.size();
+            } else {
+                confirm(portion, isNew);
+            }
+            run.streams.arrived();
+        }
+    }
+
+    private void confirm(List<Key> keys, boolean isNew) {
+        keys.forEach(key -> watched.put(key, false));
+        Map<Key, KeyValue> original = read(source, run.from, keys);
+        awaitTarget();
+        Map<Key, KeyValue> copy = read(target, run.to, keys);
+        long soon = System.currentTimeMillis() + EXPIRING_MILLIS;
+        for (Key key : keys) {
+            KeyValue one = original.get(key);
+            KeyValue other = copy.get(key);
+            boolean isRead = one != null && other != null;
+            Optional<Difference.Kind> kind = one != null && other != null ? difference(one, other) : Optional.empty();
+            if (isRead && kind.isEmpty()) {
+                watched.remove(key);
+            } else {
+                if (!isLossExcluded
+                        && kind.equals(Optional.of(Difference.Kind.EXTRA))
+                        && Boolean.FALSE.equals(watched.get(key))) {
+                    requireNoLoss(run.from.last(), run.to.last());
+                    isLossExcluded = true;
+                }
+                boolean isExpiring = Stream.of(one, other)
+                        .anyMatch(
+                                value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
+                boolean isProven = one != null && other != null && canCompare(one, other) && !isExpiring;
+                suspects.add(new Suspect(key, kind.filter(any -> isProven && !run.streams.isScanning()), isNew));
+                changes++;
+            }
+        }
+    }
+
+    /** Equal values that this program cannot read can have different bytes. They are copied again, but are no difference. */
+    private static boolean canCompare(KeyValue one, KeyValue other) {
+        return one.payload().isEmpty()
+                || other.payload().isEmpty()
+                || SameValue.canCompare(one.payload().get(), other.payload().get());
+    }
+
+    private void awaitTarget() {
+        Streams.Goal goal = run.streams.goal(source).orElseThrow(RestartException::new);
+        // the round that is running may have read keys again, and not yet written them
+        long round = run.rounds() + 1;
+        while (!goal.isReached() || run.rounds() < round) {
+            proceed();
+            run.streams.arrived();
+            Pace.sleep(1);
+        }
+        proceed();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}

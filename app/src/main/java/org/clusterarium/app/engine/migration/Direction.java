@@ -1,0 +1,192 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A migration between two switches: one side has the applications, and the other one follows it. The thread of the {@link MigrationRun} drives it. Its parts
+ * live as long as it does, and the follower, the comparison and the switch share them.
+ */
+final class Direction implements AutoCloseable {
+    private static final long IDLE_MILLIS = 50;
+    private static final long RETRY_MILLIS = 300;
+
+    final Side from;
+    final Side to;
+    final Values values;
+    final Progress progress;
+    private final WriteAccess access;
+    final Streams streams;
+    final Target target;
+    final Links source;
+    final Comparison comparison;
+    final Libraries libraries = new Libraries();
+    /** Names of commands that the target has refused. */
+    final Set<String> unknownCommands = new HashSet<>();
+
+    private final AtomicLong rounds = new AtomicLong();
+    private @Nullable Follower follower;
+    private volatile boolean isReady;
+    private volatile boolean isCopying;
+    private volatile long currentMillis = Pace.millis();
+
+    /** @param access to the deployment that follows */
+    Direction(Side from, WriteAccess access, Streams streams, Values values, Progress progress) {
+        this.from = from;
+        this.to = access.side();
+        this.access = access;
+        this.streams = streams;
+        this.values = values;
+        this.progress = progress;
+
+        this.target = new Target(to, access::login, values::require, progress);
+        this.source = new Links(from, "DUMP");
+        this.comparison = new Comparison(this);
+        comparison.start();
+    }
+
+    /**
+     * Does one round of work, or waits a moment if there is none.
+     *
+     * @throws MigrationException if the migration cannot go on
+     */
+    void step() {
+        try {
+            Optional<Notice> trouble = streams.trouble();
+            if (trouble.isPresent() && trouble.get().kind().level() == Notice.Level.REFUSAL) {
+                throw new MigrationException(trouble.get());
+            }
+            boolean hasMore = !progress.isPaused() && work();
+            progress.waitsFor(trouble.or(this::refusedWrites));
+            if (!hasMore) {
+                streams.await(IDLE_MILLIS);
+            }
+        } catch (MigrationException e) {
+            if (!e.isTransient()) {
+                throw e;
+            }
+            progress.waitsFor(Optional.of(e.notice()));
+            Pace.sleep(RETRY_MILLIS);
+        }
+    }
+
+    private Optional<Notice> refusedWrites() {
+        return target.isDenying() && !access.closed().isEmpty()
+                ? Optional.of(Notice.of(Notice.Kind.WRITES_REFUSED, to.name(), from.name()))
+                : Optional.empty();
+    }
+
+    /** One round. Returns whether more is waiting. */
+    boolean work() {
+        try {
+            if (follower == null) {
+                to.requireNamedMaster();
+                access.keepClosed();
+                follower = new Follower(this);
+                comparison.isDue();
+            }
+            boolean hasMore = follower.step();
+            rounds.incrementAndGet();
+            isCopying = follower.isCopying();
+            isReady = !isCopying
+                    && streams.isFollowing()
+                    && (streams.isScanning() || streams.all().stream().allMatch(Spool::hasSnapshot));
+            currentMillis = Math.max(currentMillis, Pace.millis() - follower.delayMillis());
+            return hasMore;
+        } catch (Target.UnknownCommandException unknown) {
+            unknownCommands.add(String.valueOf(unknown.getMessage()));
+            forget();
+            return true;
+        } catch (MigrationException e) {
+            forget();
+            throw e;
+        }
+    }
+
+    /** The next round reads from the target how far it is. */
+    void forget() {
+        isReady = false;
+        isCopying = false;
+        comparison.isDue();
+        if (follower != null) {
+            follower.close();
+        }
+        follower = null;
+    }
+
+    /** @throws MigrationException if the last comparison may no longer hold. A new one then begins */
+    void requireSameTarget() {
+        try {
+            target.requireSameMasters();
+            if (follower == null || follower.hasTargetChanged()) {
+                throw new MigrationException(Notice.Kind.TARGET_CHANGED, to.name());
+            }
+        } catch (MigrationException changed) {
+            forget();
+            throw changed;
+        }
+    }
+
+    /** What {@link #requireSameTarget} has shown. */
+    Notice proof() {
+        return follower != null && follower.isCountingWrites()
+                ? Notice.of(Notice.Kind.TARGET_CHECKED, to.name(), progress.comparedKeys.get())
+                : Notice.of(Notice.Kind.NOT_TOLD, to.name(), "INFO commandstats");
+    }
+
+    /** Whether the target has everything that was read. */
+    boolean isClean() {
+        return follower != null && follower.isClean();
+    }
+
+    boolean isReadyToCompare() {
+        return isReady;
+    }
+
+    /** Whether everything is copied and compared. */
+    boolean isInStep() {
+        return isReady && comparison.isDone();
+    }
+
+    MigrationStatus.Phase phase() {
+        if (isReady) {
+            return comparison.isDone() ? MigrationStatus.Phase.FOLLOWING : MigrationStatus.Phase.COMPARING;
+        }
+        return isCopying ? MigrationStatus.Phase.COPYING : MigrationStatus.Phase.CONNECTING;
+    }
+
+    /** How many rounds have ended. */
+    long rounds() {
+        return rounds.get();
+    }
+
+    /** The next round compares the function libraries. */
+    void compareLibraries() {
+        Optional.ofNullable(follower).ifPresent(Follower::compareLibraries);
+    }
+
+    long delayBytes() {
+        return streams.all().stream()
+                .mapToLong(spool -> Math.max(0, spool.end() - spool.confirmed()))
+                .sum();
+    }
+
+    long delayMillis() {
+        return Pace.millis() - currentMillis;
+    }
+
+    @Override
+    public void close() {
+        forget();
+        comparison.close();
+        streams.close();
+        target.close();
+        source.close();
+    }
+}

@@ -1,0 +1,427 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.clusterarium.app.engine.migration.Spool.SpoolReader;
+import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.CommandKeys;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.Position;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.migration.Replay.Expiring;
+import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.topology.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the streams to the target, from the positions that the target has stored. For one thread. After any exception it is of no more use: a new follower
+ * reads the positions again.
+ */
+final class Follower implements AutoCloseable {
+    private static final int ROUND_COMMANDS = 5_000;
+    private static final int ROUND_BYTES = 1 << 20;
+    private static final int STALE_KEYS = 1_000;
+    /** With more, the streams wait until some were copied. */
+    private static final int MAX_STALE_KEYS = 100_000;
+
+    private static final long CHECKPOINT_MILLIS = 500;
+
+    private static final Set<String> WITHOUT_DATA =
+            Set.of("PING", "SELECT", "MULTI", "EXEC", "REPLCONF", "PUBLISH", "SPUBLISH", "SCRIPT");
+
+    private final Direction run;
+    private final Streams streams;
+    private final Target target;
+    private final Links source;
+    private final CommandKeys commands;
+    private final Replay replay;
+    private final WriteCounter writes;
+    private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
+    private Optional<Streams.Goal> settling = Optional.empty();
+    private long checkpointMillis = Pace.millis();
+    private long currentMillis = Pace.millis();
+    private boolean areLibrariesDue = true;
+    private boolean isCopying;
+    private Expiring expiring = Expiring.NOTHING;
+
+    /** How far one stream has been read. */
+    private static final class Cursor {
+        private final Spool spool;
+        private @Nullable SnapshotCopy copy;
+        private SpoolReader reader;
+        private int connections;
+
+        Cursor(Spool spool, Position from) {
+            this.spool = spool;
+            this.reader = new SpoolReader(spool, from);
+            this.connections = spool.connections();
+        }
+
+        Position position() {
+            return copy == null ? reader.position() : copy.position();
+        }
+    }
+
+    Follower(Direction run) {
+        this.run = run;
+        this.streams = run.streams;
+        this.target = run.target;
+        this.source = run.source;
+        target.connect();
+        Layout from = run.from.complete();
+        NodeCommand table = NodeCommand.of("COMMAND");
+        NodeReply ofTarget = target.links().ask(target.layout().addresses().getFirst(), table);
+        commands = new CommandKeys(source.ask(from.addresses().getFirst(), table), ofTarget);
+        writes = target.countWrites(new WriteCommands(ofTarget));
+        run.unknownCommands.forEach(commands::refused);
+
+        replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
+        if (!replay.isKnown() && !run.values.isWayBack()) {
+            // the address may lead to other data than when the migration began
+            long keys = target.count(SlotSet.ALL, run.values);
+            if (keys > 0) {
+                run.values.require(Kind.TARGET_NOT_EMPTY, run.to.name(), keys);
+            }
+            replay.reached(Replay.NO_STREAM, 0, SlotSet.ofSlots(List.of(0)));
+            apply();
+        }
+    }
+
+    /** Does one round of work. Returns whether more is waiting. */
+    boolean step() {
+        boolean wasCopying = isCopying;
+        boolean hasMore = false;
+        streams.ended().forEach(this::discard);
+        for (Spool spool : streams.all()) {
+            if (spool.hasSnapshot() && !cursors.containsKey(spool)) {
+                reading(spool, () -> open(spool));
+            }
+        }
+        Optional<Cursor> copying =
+                cursors.values().stream().filter(cursor -> cursor.copy != null).findFirst();
+        isCopying = copying.isPresent() || streams.all().stream().anyMatch(spool -> !spool.hasSnapshot());
+        if (copying.isPresent()) {
+            hasMore = reading(copying.get().spool, () -> copy(copying.get()));
+        } else {
+            boolean isBehind = replay.staleKeys() > MAX_STALE_KEYS;
+            for (Cursor cursor : isBehind ? List.<Cursor>of() : List.copyOf(cursors.values())) {
+                hasMore |= reading(cursor.spool, () -> replay(cursor));
+            }
+            currentMillis = hasMore || isBehind || !streams.isFollowing() ? currentMillis : Pace.millis();
+            run.comparison.takeSuspects(replay);
+            hasMore |= copyStaleKeys();
+        }
+        if (copying.isPresent() && copying.get().copy == null) {
+            target.watchMemory();
+        }
+        if (wasCopying && !isCopying) {
+            run.comparison.isDue();
+        }
+        commit();
+        return hasMore;
+    }
+
+    /** Returns whether more is waiting. */
+    private interface Reading {
+        boolean run() throws IOException;
+    }
+
+    private boolean reading(Spool spool, Reading work) {
+        try {
+            return work.run();
+        } catch (IOException | NumberFormatException damaged) {
+            run.progress.note(
+                    Notice.of(Kind.SPOOL_DAMAGED, spool.folder().toString(), String.valueOf(damaged.getMessage())));
+            discard(spool);
+            return true;
+        } catch (RdbFormatException unknown) {
+            streams.discard(spool);
+            throw new MigrationException(
+                    Kind.VALUE_NOT_READ, spool.snapshot().toString(), String.valueOf(unknown.getMessage()));
+        }
+    }
+
+    private boolean open(Spool spool) throws IOException {
+        List<SlotSet> shards =
+                target.layout().masters().stream().map(Layout.Master::slots).toList();
+        Position from = replay.resumeAt(spool.number(), streams.claimedBy(spool), shards);
+        if (!spool.has(from.bytes())) {
+            run.progress.note(Notice.of(Kind.TARGET_LOST_WRITES, run.to.name()));
+            discard(spool);
+            return true;
+        }
+        Cursor cursor = new Cursor(spool, from);
+        cursors.put(spool, cursor);
+        spool.confirmed(from.bytes());
+        if (from.bytes() < spool.head().snapshotBytes()) {
+            cursor.copy = new SnapshotCopy(spool, from.bytes(), streams, replay, target, run.values);
+        } else if (from.bytes() == 0) {
+            replay.begin(spool.number(), replay.before(spool.number(), 0, streams.claimedBy(spool)));
+        }
+        return true;
+    }
+
+    private void discard(Spool spool) {
+        Cursor cursor = cursors.remove(spool);
+        if (cursor != null && cursor.copy != null) {
+            cursor.copy.close();
+        }
+        streams.discard(spool);
+        replay.ended(spool.number());
+        settling = Optional.empty();
+        run.comparison.isDue();
+    }
+
+    private boolean copy(Cursor cursor) throws IOException {
+        SnapshotCopy copy = Objects.requireNonNull(cursor.copy);
+        if (copy.position().bytes() == 0) {
+            copy.clear();
+            commit();
+        }
+        Pace pace = run.progress.pace;
+        int allowed = pace.allowed();
+        if (allowed > 0) {
+            int keys = copy.step(allowed);
+            pace.used(keys);
+            run.progress.copiedKeys.addAndGet(keys);
+        }
+        if (copy.isDone()) {
+            copy.close();
+            cursor.reader = new SpoolReader(cursor.spool, copy.position());
+            cursor.copy = null;
+        }
+        return allowed > 0;
+    }
+
+    private boolean replay(Cursor cursor) throws IOException {
+        int stream = cursor.spool.number();
+
+        long enough = cursor.position().bytes() + ROUND_BYTES;
+        boolean hasMore = true;
+        for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < enough; i++) {
+            NodeCommand command = cursor.reader.next();
+            if (cursor.connections != cursor.spool.connections()) {
+                cursor.connections = cursor.spool.connections();
+                replay.interrupted(stream);
+            }
+            hasMore = command != null;
+            if (command != null && !WITHOUT_DATA.contains(command.name()) && !accept(cursor, command)) {
+                return true;
+            }
+        }
+        replay.passed(stream, cursor.position().bytes());
+        return hasMore;
+    }
+
+    /** Returns whether the stream goes on. */
+    private boolean accept(Cursor cursor, NodeCommand command) {
+        expiring = expiring.or(target.expiring()).or(Expiring.after(command));
+        Position position = cursor.position();
+        List<Key> keys = commands.of(position.database(), command);
+        if (!keys.isEmpty()) {
+            List<Key> kept =
+                    keys.stream().filter(key -> run.values.has(key.database())).toList();
+            run.comparison.changed(kept);
+            if (kept.size() == keys.size()) {
+                replay.accept(cursor.spool.number(), position, command, keys, expiring);
+            } else {
+                kept.forEach(replay::distrust);
+            }
+            return true;
+        }
+        switch (command.name()) {
+            case "FUNCTION" -> areLibrariesDue = true;
+            case "FLUSHALL" -> flush(cursor, key -> true);
+            case "FLUSHDB" -> flush(cursor, key -> key.database() == position.database());
+            case "SWAPDB" -> {
+                discard(cursor.spool);
+                return false;
+            }
+            default -> run.comparison.isDue();
+        }
+        return true;
+    }
+
+    /** Deletes key by key: the slots of other source masters keep their keys, and all slots keep their positions. */
+    private void flush(Cursor cursor, Predicate<Key> isFlushed) {
+        int stream = cursor.spool.number();
+        long position = cursor.position().bytes();
+        replay.interrupted(stream);
+        apply();
+        SlotSet slots = replay.before(stream, position, replay.ownedBy(stream));
+        target.scan(
+                slots,
+                run.values,
+                keys -> target.delete(keys.stream().filter(isFlushed).toList()));
+        replay.reached(stream, position, slots);
+        if (run.from.last().isCluster()) {
+            run.comparison.isDue();
+        }
+    }
+
+    /** Returns whether more can be copied at once. */
+    private boolean copyStaleKeys() {
+        if (replay.staleKeys() == 0 || !streams.isFollowing()) {
+            return false;
+        }
+        int before = replay.staleKeys();
+        List<List<Key>> portions = fromSource(
+                        () -> KeyValue.portions(source, run.from.last(), replay.nextStale(STALE_KEYS)))
+                .orElse(List.of());
+        int copied = 0;
+        for (List<Key> portion : portions) {
+            copied += copy(fromSource(() -> KeyValue.read(source, run.from.last(), portion, !streams.isScanning()))
+                    .orElse(Map.of()));
+            apply();
+        }
+        return copied > 0 && before > copied;
+    }
+
+    private int copy(Map<Key, KeyValue> read) {
+        int before = replay.staleKeys();
+        read.forEach((key, value) -> {
+            List<NodeCommand> writes = value.payload()
+                    .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
+                    .orElse(List.of(NodeCommand.of("UNLINK", key)));
+            Optional<Spool> spool = streams.at(value.master())
+                    .filter(cursors::containsKey)
+                    .filter(any -> value.offset().isPresent());
+            if (streams.isScanning()) {
+                replay.copied(key, writes, Replay.NO_STREAM, 0);
+                run.progress.copiedKeys.incrementAndGet();
+            } else if (spool.isPresent()) {
+                replay.copied(
+                        key,
+                        writes,
+                        spool.get().number(),
+                        spool.get().positionOf(value.offset().orElseThrow()));
+            }
+        });
+        run.comparison.copied(read.keySet());
+        return before - replay.staleKeys();
+    }
+
+    /** Empty if the source does not answer. That is no reason to read the positions of the target again. */
+    private <T> Optional<T> fromSource(Supplier<T> question) {
+        try {
+            return Optional.of(question.get());
+        } catch (MigrationException e) {
+            if (!e.isTransient()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void apply() {
+        List<Key> failed = new ArrayList<>();
+        target.apply(replay.take(), failed::add);
+        failed.forEach(replay::distrust);
+        if (!failed.isEmpty()) {
+            apply();
+        }
+    }
+
+    private void commit() {
+        apply();
+        cursors.forEach((spool, cursor) -> spool.confirmed(cursor.position().bytes()));
+        settling.filter(Streams.Goal::isReached).ifPresent(goal -> {
+            goal.positions()
+                    .keySet()
+                    .forEach(spool -> spool.master()
+                            .ifPresent(master ->
+                                    replay.settle(spool.number(), goal.layout().stableAt(master))));
+            settling = Optional.empty();
+        });
+        if (areLibrariesDue && streams.isFollowing()) {
+            fromSource(() -> Libraries.of(source, run.from.last())).ifPresent(libraries -> {
+                run.libraries.copy(libraries, target);
+                areLibrariesDue = false;
+            });
+        }
+        if (settling.isEmpty()
+                && isCheckpointDue()
+                && !isCopying
+                && !streams.isScanning()
+                && !replay.unsettled().isEmpty()) {
+            settling = fromSource(() -> streams.goal(source)).flatMap(goal -> goal);
+        }
+        if (isCheckpointDue()) {
+            checkpoint();
+        }
+    }
+
+    private boolean isCheckpointDue() {
+        return Pace.millis() - checkpointMillis >= CHECKPOINT_MILLIS;
+    }
+
+    /** Also when nothing has changed: a write shows whether the masters of the target are still the same. */
+    private void checkpoint() {
+        checkpointMillis = Pace.millis();
+        cursors.forEach((spool, cursor) -> {
+            target.layout()
+                    .masters()
+                    .forEach(master -> replay.checkpoint(spool.number(), cursor.position(), master.slots()));
+            spool.trim();
+        });
+        apply();
+        target.watchMemory();
+    }
+
+    /** Whether the target has run other writes than this follower has sent, or one of its masters has lost its positions. Asks the masters. */
+    boolean hasTargetChanged() {
+        int slots = PositionKeys.count(run.from.last(), target.layout());
+        IntStream firstSlots = target.layout().masters().stream()
+                .flatMapToInt(master -> master.slots().stream().limit(1))
+                .filter(slot -> slot < slots);
+        return writes.differs()
+                || !target.positions(firstSlots).entrySet().stream()
+                        .allMatch(stored -> replay.isStored(stored.getKey(), stored.getValue()));
+    }
+
+    boolean isCountingWrites() {
+        return writes.isCounting();
+    }
+
+    void compareLibraries() {
+        areLibrariesDue = true;
+    }
+
+    boolean isCopying() {
+        return isCopying;
+    }
+
+    /** Whether the target has everything that was read from the source, and no key waits to be read. */
+    boolean isClean() {
+        return replay.staleKeys() == 0 && !areLibrariesDue;
+    }
+
+    /** Since the target last had everything that the source had sent. */
+    long delayMillis() {
+        return Pace.millis() - currentMillis;
+    }
+
+    @Override
+    public void close() {
+        cursors.values().stream()
+                .map(cursor -> cursor.copy)
+                .filter(Objects::nonNull)
+                .forEach(SnapshotCopy::close);
+    }
+}

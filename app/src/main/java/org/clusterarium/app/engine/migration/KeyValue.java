@@ -1,0 +1,101 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * A key as a master had it at one moment.
+ *
+ * @param payload as DUMP answers it; empty if the key does not exist
+ * @param expireAtMillis Unix time; negative for none
+ * @param offset the replication offset of the master at that moment, if it was asked for
+ */
+record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
+    static final NodeCommand ROLE = NodeCommand.of("ROLE");
+
+    private static final int PORTION_KEYS = 50;
+    private static final long PORTION_BYTES = 4 << 20;
+
+    /** From the answer to ROLE; empty if the server is no master. */
+    static OptionalLong offset(NodeReply role) {
+        List<NodeReply> parts = role.items();
+        return parts.size() > 1
+                        && parts.getFirst().equals(NodeReply.Text.of("master"))
+                        && parts.get(1) instanceof NodeReply.Int offset
+                ? OptionalLong.of(offset.value())
+                : OptionalLong.empty();
+    }
+
+    /**
+     * Reads keys from their masters. Keys that cannot be read now are left out, for example while their slot moves.
+     *
+     * @param isExact whether value, expiry and offset must be those of one moment
+     */
+    static Map<Key, KeyValue> read(Links links, Layout layout, Collection<Key> keys, boolean isExact) {
+        Map<Key, KeyValue> values = new HashMap<>();
+        links.each(
+                layout,
+                keys,
+                key -> questions(key, isExact),
+                (master, key, replies) -> of(master, key, replies, isExact).ifPresent(value -> values.put(key, value)));
+        return values;
+    }
+
+    /** Divides keys into portions that can be read at once: few keys, so that other clients hardly wait, and few bytes. */
+    static List<List<Key>> portions(Links links, Layout layout, List<Key> keys) {
+        Map<Key, NodeReply> sizes = links.about(layout, keys, key -> NodeCommand.of("MEMORY", "USAGE", key));
+        List<List<Key>> portions = new ArrayList<>();
+        long bytes = 0;
+        for (Key key : keys) {
+            long size = sizes.get(key) instanceof NodeReply.Int known ? known.value() : 0;
+            if (portions.isEmpty() || portions.getLast().size() == PORTION_KEYS || bytes + size > PORTION_BYTES) {
+                portions.add(new ArrayList<>());
+                bytes = 0;
+            }
+            portions.getLast().add(key);
+            bytes += size;
+        }
+        return portions;
+    }
+
+    private static List<NodeCommand> questions(Key key, boolean isExact) {
+        NodeCommand dump = NodeCommand.of("DUMP", key);
+        NodeCommand expiry = NodeCommand.of("PEXPIRETIME", key);
+        return isExact ? List.of(Transaction.MULTI, dump, expiry, ROLE, Transaction.EXEC) : List.of(dump, expiry);
+    }
+
+    private static Optional<KeyValue> of(NodeAddress master, Key key, List<NodeReply> replies, boolean isExact) {
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i) instanceof NodeReply.Error error) {
+                MigrationException refusal = MigrationException.answered(
+                        master, questions(key, isExact).get(i).name(), error);
+                if (!refusal.isTransient()) {
+                    throw refusal;
+                }
+                return Optional.empty();
+            }
+        }
+        List<NodeReply> parts = isExact ? replies.getLast().items() : replies;
+        if (parts.size() < 2 || !(parts.get(1) instanceof NodeReply.Int expiry)) {
+            return Optional.empty();
+        }
+        // -2: the key was deleted between the two questions
+        Optional<byte[]> payload = parts.getFirst() instanceof NodeReply.Text text && expiry.value() != -2
+                ? Optional.of(text.bytes())
+                : Optional.empty();
+        return Optional.of(new KeyValue(
+                master, payload, expiry.value(), isExact ? offset(parts.getLast()) : OptionalLong.empty()));
+    }
+}

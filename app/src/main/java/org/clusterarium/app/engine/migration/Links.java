@@ -1,0 +1,298 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.app.engine.connect.DirectSocket;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** The connections of one thread to the servers of one side. All methods block, and throw a {@link MigrationException} if a server does not answer. */
+final class Links implements AutoCloseable {
+    private static final long TIMEOUT_MILLIS = 10_000;
+    /** A server decodes at least so much of a large value in a millisecond. */
+    private static final int BYTES_PER_MILLI = 2_000;
+    /** The system takes so much without waiting for the server. */
+    private static final int BUFFERED_BYTES = 8 << 10;
+
+    /** Clients of the source wait while it serves one page. With 500, their p99 rose by half. */
+    private static final int KEYS_PER_SCAN = 200;
+
+    private final Side side;
+    private final String purpose;
+    private final Supplier<List<NodeCommand>> greeting;
+    private final Map<NodeAddress, DirectSocket> open = new ConcurrentHashMap<>();
+
+    /** @param purpose the command that the audit log gets for each connection */
+    Links(Side side, String purpose) {
+        this(side, purpose, List::of);
+    }
+
+    /** @param greeting what a new connection sends first */
+    Links(Side side, String purpose, Supplier<List<NodeCommand>> greeting) {
+        this.side = side;
+        this.purpose = purpose;
+        this.greeting = greeting;
+    }
+
+    private DirectSocket to(NodeAddress server) {
+        DirectSocket connection = open.get(server);
+        if (connection == null) {
+            connection = side.connect(server, purpose);
+            open.put(server, connection);
+            try {
+                greeting.get().forEach(command -> ask(server, command));
+            } catch (MigrationException e) {
+                close();
+                throw e;
+            }
+        }
+        return connection;
+    }
+
+    /** Sends to all servers, then reads all replies. Errors are replies. */
+    Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<NodeCommand>> commands) {
+        commands.keySet().forEach(this::to);
+        Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
+        @Nullable NodeAddress current = null;
+        try {
+            for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
+                current = entry.getKey();
+                write(to(current), entry.getValue());
+            }
+            for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
+                current = entry.getKey();
+
+                replies.put(current, to(current).replies(entry.getValue().size()));
+            }
+            return replies;
+        } catch (IOException e) {
+            close();
+            throw Side.lost(Objects.requireNonNull(current), e);
+        }
+    }
+
+    private static void write(DirectSocket connection, List<NodeCommand> commands) throws IOException {
+        CommandBuffer buffer = new CommandBuffer();
+        commands.forEach(buffer::add);
+        long timeout = TIMEOUT_MILLIS + buffer.length() / BYTES_PER_MILLI;
+        connection.timeout(timeout);
+        // a socket has no time limit for writing, and a suspended server takes nothing
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        if (buffer.length() > BUFFERED_BYTES) {
+            var unused = written.orTimeout(timeout, TimeUnit.MILLISECONDS).exceptionally(late -> {
+                connection.close();
+                return null;
+            });
+        }
+        try {
+            connection.write(buffer);
+        } finally {
+            written.complete(null);
+        }
+    }
+
+    List<NodeReply> send(NodeAddress server, List<NodeCommand> commands) {
+        return Objects.requireNonNull(exchange(Map.of(server, commands)).get(server));
+    }
+
+    /** An error is a reply. */
+    NodeReply tryAsk(NodeAddress server, NodeCommand command) {
+        return send(server, List.of(command)).getFirst();
+    }
+
+    /** Sends a command to one database of a server, and returns any reply, also an error. */
+    NodeReply tryAsk(NodeAddress server, int database, NodeCommand command) {
+        return within(server, database, send(server, in(database, List.of(command))))
+                .getFirst();
+    }
+
+    /** @throws MigrationException also for an error */
+    NodeReply ask(NodeAddress server, NodeCommand command) {
+        return required(server, command, tryAsk(server, command));
+    }
+
+    /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
+    void change(Map<NodeAddress, List<NodeCommand>> commands) {
+        commands.forEach((server, own) -> own.forEach(command -> {
+            to(server);
+            side.log(server, command);
+        }));
+        exchange(commands).forEach((server, replies) -> {
+            List<NodeCommand> own = Objects.requireNonNull(commands.get(server));
+            IntStream.range(0, own.size()).forEach(i -> required(server, own.get(i), replies.get(i)));
+        });
+    }
+
+    /** Sends commands that change servers and whose effect no question shows. Returns a notice for each one that a server has confirmed, but has not counted as run. */
+    List<Notice> changeCounted(Collection<NodeAddress> servers, NodeCommand... commands) {
+        Map<NodeAddress, List<NodeCommand>> question = each(servers, NodeCommand.of("INFO", "commandstats"));
+        Map<NodeAddress, List<NodeReply>> before = exchange(question);
+        change(each(servers, commands));
+        List<Notice> doubts = new ArrayList<>();
+        exchange(question).forEach((server, after) -> {
+            for (NodeCommand command : commands) {
+                if (calls(after, command) <= calls(Objects.requireNonNull(before.get(server)), command)) {
+                    doubts.add(Notice.of(Notice.Kind.NOT_COUNTED, server.hostAndPort(), command.words()));
+                }
+            }
+        });
+        return doubts.stream().distinct().toList();
+    }
+
+    private static long calls(List<NodeReply> commandStats, NodeCommand command) {
+        InfoReply info = InfoReply.of(commandStats.getFirst());
+        return info.part("cmdstat_" + command.right(), "calls").orElse(0);
+    }
+
+    /** Pairs each server with these commands. */
+    static Map<NodeAddress, List<NodeCommand>> each(Collection<NodeAddress> servers, NodeCommand... commands) {
+        Map<NodeAddress, List<NodeCommand>> all = new LinkedHashMap<>();
+        servers.forEach(server -> all.put(server, List.of(commands)));
+        return all;
+    }
+
+    static NodeReply required(NodeAddress server, NodeCommand command, NodeReply reply) {
+        if (reply instanceof NodeReply.Error error) {
+            throw MigrationException.answered(server, command.name(), error);
+        }
+        return reply;
+    }
+
+    InfoReply info(NodeAddress server, String section) {
+        return InfoReply.of(ask(server, NodeCommand.of("INFO", section)));
+    }
+
+    /** A parameter of the configuration; empty if the server does not tell it. */
+    OptionalLong parameter(NodeAddress server, String name) {
+        return tryAsk(server, NodeCommand.of("CONFIG", "GET", name)).items().stream()
+                .skip(1)
+                .flatMap(value -> value.text().stream())
+                .filter(value -> value.matches("[0-9]{1,18}"))
+                .mapToLong(Long::parseLong)
+                .findFirst();
+    }
+
+    /** The commands, between a SELECT of the database and one of database 0. */
+    static List<NodeCommand> in(int database, List<NodeCommand> commands) {
+        if (database == 0) {
+            return commands;
+        }
+        List<NodeCommand> all = new ArrayList<>(List.of(Transaction.select(database)));
+        all.addAll(commands);
+        all.add(Transaction.select(0));
+        return all;
+    }
+
+    /** The replies to the commands that were given to {@link #in}. */
+    static List<NodeReply> within(NodeAddress server, int database, List<NodeReply> replies) {
+        if (database == 0) {
+            return replies;
+        }
+        required(server, Transaction.select(database), replies.getFirst());
+        return replies.subList(1, replies.size() - 1);
+    }
+
+    /** Asks the masters the same about each key. Errors are replies; keys without a master are left out. */
+    Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, Function<Key, NodeCommand> question) {
+        Map<Key, NodeReply> answers = HashMap.newHashMap(keys.size());
+
+        each(
+                layout,
+                keys,
+                key -> List.of(question.apply(key)),
+                (master, key, replies) -> answers.put(key, replies.getFirst()));
+        return answers;
+    }
+
+    /** Gets the replies to the commands for one key. */
+    interface Answer {
+        void take(NodeAddress master, Key key, List<NodeReply> replies);
+    }
+
+    /** Sends the same number of commands for each key to its master. */
+    void each(Layout layout, Collection<Key> keys, Function<Key, List<NodeCommand>> questions, Answer answer) {
+        keys.stream().collect(Collectors.groupingBy(Key::database)).forEach((database, all) -> {
+            Map<NodeAddress, List<Key>> byMaster = new HashMap<>();
+            all.forEach(key -> layout.masterOf(key.slot())
+                    .ifPresent(master -> byMaster.computeIfAbsent(master.address(), any -> new ArrayList<>())
+                            .add(key)));
+            Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
+            byMaster.forEach((master, own) -> {
+                List<NodeCommand> asked = new ArrayList<>();
+                own.forEach(key -> asked.addAll(questions.apply(key)));
+                commands.put(master, in(database, asked));
+            });
+            exchange(commands).forEach((master, framed) -> {
+                List<NodeReply> replies = within(master, database, framed);
+                List<Key> own = Objects.requireNonNull(byMaster.get(master));
+                int each = replies.size() / own.size();
+                for (int i = 0; i < own.size(); i++) {
+                    answer.take(master, own.get(i), replies.subList(i * each, (i + 1) * each));
+                }
+            });
+        });
+    }
+
+    /** Hands over all keys of a server in portions, each of one database, without the position keys. */
+    void scan(NodeAddress server, Consumer<List<Key>> portion) {
+        scan(server, (keys, strings) -> portion.accept(keys));
+    }
+
+    /** Scans the keys of a server in portions, and offers a query for the strings of each portion. Its answer can be wrong for keys that change meanwhile. */
+    void scan(NodeAddress server, BiConsumer<List<Key>, Supplier<List<Key>>> portion) {
+        for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
+            String cursor = "0";
+            do {
+                NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
+                NodeCommand strings = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "string");
+                NodeReply page = required(server, scan, tryAsk(server, database, scan));
+                cursor = page.items().getFirst().text().orElse("0");
+                portion.accept(keys(database, page), () -> keys(database, tryAsk(server, database, strings)));
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    private static List<Key> keys(int database, NodeReply page) {
+        return page.items().stream()
+                .skip(1)
+                .flatMap(names -> names.texts().stream())
+                .filter(name -> !PositionKeys.contains(name))
+                .map(name -> Key.of(database, name))
+                .toList();
+    }
+
+    /** Any thread may call this. The next command connects again. */
+    @Override
+    public void close() {
+        open.values().removeIf(connection -> {
+            connection.close();
+            return true;
+        });
+    }
+}

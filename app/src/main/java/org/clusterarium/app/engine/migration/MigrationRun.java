@@ -1,0 +1,374 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.SystemCommands;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Migration;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.MigrationStatus.Phase;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running migration. Its thread drives a {@link Direction}, and replaces it at each {@link Switch}.
+ *
+ * <pre>
+ * source master ─► Receiver ─► Spool ─► Follower ─► Replay ─► Target ─► target master
+ *       ▲                                  ▲                                  │
+ *       └────────────── Comparison ────────┴──────────────────────────────────┘
+ * </pre>
+ */
+public final class MigrationRun implements Migration {
+    private static final int MAX_SWITCH_TRIES = 20;
+    private static final int MAX_UNQUIET_SCANS = 3;
+    private static final long BETWEEN_TRIES_MILLIS = 2_000;
+    private static final long CONNECT_MILLIS = 200;
+
+    private final MigrationFolder folder;
+    private final Set<Kind> accepted;
+    private final Runnable permission;
+    private final Progress progress = new Progress();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final AtomicReference<@Nullable Request> request = new AtomicReference<>();
+    private WriteAccess from;
+    private WriteAccess to;
+    private volatile MigrationPreview preview;
+    private volatile @Nullable Direction direction;
+    private volatile boolean isSwitching;
+    private volatile OptionalLong pauseMillis = OptionalLong.empty();
+
+    /** A switch that the user has asked for. */
+    private static final class Request {
+        private final String redirect;
+        private final boolean areWritesStopped;
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private int tries;
+        private int targetChanges;
+        private long notBeforeMillis = Pace.millis();
+
+        Request(String redirect, boolean areWritesStopped) {
+            this.redirect = redirect;
+            this.areWritesStopped = areWritesStopped;
+        }
+    }
+
+    MigrationRun(
+            MigrationFolder folder,
+            Side from,
+            Side to,
+            MigrationPreview preview,
+            Set<Kind> accepted,
+            Runnable permission) {
+        this.folder = folder;
+        this.permission = permission;
+        this.from = new WriteAccess(from, folder.record().from().name(), folder);
+        this.to = new WriteAccess(to, folder.record().to().name(), folder);
+        this.preview = preview;
+        this.accepted = new HashSet<>(accepted);
+        Thread.ofPlatform().name("migration").start(this::run);
+    }
+
+    private void run() {
+        try (folder) {
+            try {
+                // the last process may have died in a switch
+                Direction current = turn(streams());
+                persistently(from::openMasters);
+                redirect();
+                if (folder.record().switches() > 0) {
+                    tidyUp(current);
+                }
+                while (!progress.isStopping()) {
+                    Objects.requireNonNull(direction).step();
+                    permission.run();
+                    switchIfDue(Objects.requireNonNull(direction));
+                    from.openLate();
+                }
+            } finally {
+                Optional.ofNullable(direction).ifPresent(Direction::close);
+                from.close();
+                to.close();
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            progress.waitsFor(Optional.of(
+                    e instanceof MigrationException known ? known.notice() : Notice.of(Kind.FAILED, e.toString())));
+            ended.completeExceptionally(e);
+        }
+        ended.complete(null);
+    }
+
+    private Streams streams() {
+        Streams streams = new Streams(
+                from.side(), folder, preview.from().refusedReplication().isPresent(), progress::note);
+        streams.start();
+        return streams;
+    }
+
+    private Direction turn(Streams streams) {
+        Direction next = new Direction(
+                from.side(),
+                to,
+                streams,
+                new Values(
+                        preview.from(),
+                        preview.to(),
+                        Set.copyOf(accepted),
+                        folder.record().switches() > 0),
+                progress);
+        direction = next;
+        return next;
+    }
+
+    private void switchIfDue(Direction current) {
+        Request wanted = request.get();
+        if (wanted == null || !current.isInStep() || progress.isPaused() || Pace.millis() < wanted.notBeforeMillis) {
+            return;
+        }
+        int before = folder.record().switches();
+        try {
+            if (isQuiet(current, wanted)) {
+                isSwitching = true;
+                switchNow(current, wanted);
+                request.set(null);
+                wanted.done.complete(null);
+            }
+        } catch (MigrationException e) {
+            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MAX_UNQUIET_SCANS) {
+                request.set(null);
+                wanted.done.completeExceptionally(
+                        new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
+            } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MAX_SWITCH_TRIES) {
+                progress.note(e.notice());
+                wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
+            } else {
+                request.set(null);
+                wanted.done.completeExceptionally(
+                        e.isTransient() && folder.record().switches() == before
+                                ? new MigrationException(
+                                        Kind.SWITCH_FAILED, from.side().name())
+                                : e);
+            }
+        } finally {
+            isSwitching = false;
+        }
+    }
+
+    /** Without a stream, only a comparison that began after the request and found no change shows that the target has everything. */
+    private boolean isQuiet(Direction current, Request wanted) {
+        if (!current.streams.isScanning()) {
+            return true;
+        } else if (!wanted.areWritesStopped) {
+            throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
+        } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
+            return true;
+        } else if (wanted.tries++ == MAX_UNQUIET_SCANS) {
+            throw new MigrationException(Kind.STILL_WRITTEN, from.side().name());
+        }
+        current.comparison.isDue();
+        return false;
+    }
+
+    private void switchNow(Direction current, Request wanted) {
+        MigrationPreview now = MigrationPreview.of(Inspection.of(from.side()), Inspection.of(to.side()), true);
+        Optional<Notice> risk = now.switchRisk();
+        if (risk.isPresent() && !wanted.areWritesStopped) {
+            throw new MigrationException(risk.get());
+        }
+        now.notices().stream()
+                .filter(notice -> notice.kind().level() == Notice.Level.REFUSAL)
+                .findFirst()
+                .ifPresent(refusal -> {
+                    throw new MigrationException(refusal);
+                });
+        Switch change =
+                new Switch(current, from, to, folder, now.from().refusedSwitch().isEmpty());
+        change.run(
+                wanted.redirect,
+                now.to().refusedReplication().isEmpty(),
+                now.from().users().writingBySelector());
+        noteChecks(current, now);
+        WriteAccess left = from;
+        from = to;
+        to = left;
+        accepted.removeAll(MigrationService.ONCE);
+        preview = MigrationPreview.of(now.to(), now.from(), true);
+        // before applications write, for the backlog may hold only a moment of their writes
+        Streams streams = streams();
+        Direction next = turn(streams);
+        try {
+            persistently(from::openMasters);
+            Pace.await(CONNECT_MILLIS, streams::isFollowing);
+            redirect();
+        } finally {
+            pauseMillis = OptionalLong.of(change.millis());
+            current.close();
+            folder.deleteOtherStreams();
+        }
+        // after the pause, because a replica can need seconds to catch up
+        from.side().replicaDoubts().forEach(progress::note);
+        tidyUp(next);
+    }
+
+    private void noteChecks(Direction current, MigrationPreview now) {
+        progress.note(current.proof());
+        for (Inventory side : List.of(now.from(), now.to())) {
+            if (side.clocks().size() < side.layout().masters().size()) {
+                progress.note(Notice.of(Kind.NOT_TOLD, side.name(), "TIME"));
+            }
+        }
+        progress.note(Notice.of(
+                now.switchRisk().isEmpty() ? Kind.SOURCE_CHECKED : Kind.STILL_WRITABLE,
+                now.from().name()));
+        from.stillClosed().ifPresent(progress::note);
+    }
+
+    /** Repeats work that must be done although a server is failing over. */
+    private void persistently(Runnable work) {
+        while (true) {
+            try {
+                work.run();
+                return;
+            } catch (MigrationException e) {
+                if (!e.isTransient() || progress.isStopping()) {
+                    throw e;
+                }
+                progress.waitsFor(Optional.of(e.notice()));
+                Pace.sleep(CONNECT_MILLIS);
+            }
+        }
+    }
+
+    /** If the process dies before the record is saved, the command runs again. */
+    private void redirect() {
+        Optional<String> command = folder.record().redirect();
+        if (command.isEmpty()) {
+            return;
+        }
+        String masters = from.side().last().addresses().stream()
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.joining(","));
+        try {
+            if (!command.get().isBlank()) {
+                SystemCommands.inShell(
+                        command.get(),
+                        Map.of(
+                                "CLUSTERARIUM_FROM",
+                                to.side().name(),
+                                "CLUSTERARIUM_TO",
+                                from.side().name(),
+                                "CLUSTERARIUM_MASTERS",
+                                masters),
+                        "");
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new MigrationException(Kind.REDIRECT_FAILED, from.side().name(), String.valueOf(e.getMessage()));
+        } finally {
+            to.dismissClients().forEach(progress::note);
+            folder.save(folder.record().redirecting(Optional.empty()));
+        }
+    }
+
+    /** Deletes the position keys where the applications are now. Their deletion must not fill the backlog after this process has ended. */
+    private void tidyUp(Direction current) {
+        from.stillClosed().ifPresent(progress::note);
+        persistently(() -> {
+            deletePositions(
+                    from, PositionKeys.count(from.side().last(), to.side().last()));
+            from.deleteUser().forEach(progress::note);
+            current.streams.goal(from.links()).ifPresent(goal -> Pace.await(BETWEEN_TRIES_MILLIS, goal::isOnDisk));
+            if (folder.record().switches() > 1) {
+                from.savedRights().ifPresent(progress::note);
+            }
+        });
+    }
+
+    static void deletePositions(WriteAccess at, int slots) {
+        try (Target target = new Target(at.side(), at::login, (risk, facts) -> {}, new Progress())) {
+            target.connect();
+            target.deletePositions(slots);
+        }
+    }
+
+    @Override
+    public MigrationStatus status() {
+        Optional<Direction> current = Optional.ofNullable(direction);
+        MigrationPreview sides = preview;
+        return new MigrationStatus(
+                sides.from().name(),
+                sides.to().name(),
+                phase(current),
+                progress.copiedKeys.get(),
+                sides.from().allKeys(),
+                progress.writtenBytes(),
+                current.map(Direction::delayBytes).orElse(0L),
+                current.map(Direction::delayMillis).orElse(0L),
+                progress.pace.limit(),
+                progress.comparison(),
+                progress.awaited(),
+                progress.notes(),
+                folder.record().switches(),
+                pauseMillis);
+    }
+
+    private Phase phase(Optional<Direction> current) {
+        if (ended.isDone()) {
+            return ended.isCompletedExceptionally() ? Phase.FAILED : Phase.STOPPED;
+        } else if (isSwitching || progress.isPaused()) {
+            return isSwitching ? Phase.SWITCHING : Phase.PAUSED;
+        }
+        return current.map(Direction::phase).orElse(Phase.CONNECTING);
+    }
+
+    @Override
+    public void pause(boolean isPaused) {
+        progress.pause(isPaused);
+    }
+
+    @Override
+    public void limit(long keysPerSecond) {
+        progress.pace.limit(keysPerSecond);
+    }
+
+    @Override
+    public void compare() {
+        Optional.ofNullable(direction).ifPresent(current -> current.comparison.isDue());
+    }
+
+    @Override
+    public CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped) {
+        Request wanted = Objects.requireNonNull(
+                request.updateAndGet(open -> open == null ? new Request(redirect, areWritesStopped) : open));
+        return wanted.done.applyToEither(
+                ended.thenRun(() -> {
+                    throw new CancellationException();
+                }),
+                done -> done);
+    }
+
+    @Override
+    public void stop() {
+        progress.stop();
+    }
+
+    @Override
+    public CompletionStage<Void> ended() {
+        return ended.minimalCompletionStage();
+    }
+}

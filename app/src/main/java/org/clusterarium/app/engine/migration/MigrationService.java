@@ -1,0 +1,246 @@
+package org.clusterarium.app.engine.migration;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.topology.HashSlot;
+
+/** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} if they cannot. */
+public final class MigrationService {
+    /** These are accepted for one start only. */
+    static final Set<Kind> ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
+
+    private final Path root;
+    private final Path path;
+    private final Optional<MigrationRecord> earlier;
+    private final Side from;
+    private final Side to;
+
+    /**
+     * If the migration has begun earlier, the order of the sides does not matter: the record knows which one the applications use.
+     *
+     * @param root the folder of all migrations
+     */
+    public MigrationService(Path root, Side source, Side target) {
+        source.look();
+        target.look();
+        Optional<Map.Entry<Path, MigrationRecord>> found = MigrationFolder.all(root).entrySet().stream()
+                .filter(entry -> fits(entry.getValue(), source, target) || fits(entry.getValue(), target, source))
+                .findFirst();
+        this.earlier = found.map(Map.Entry::getValue);
+        this.root = root;
+        this.path = found.map(Map.Entry::getKey).orElse(newFolder(root, source.name() + "-" + target.name()));
+        boolean isAsGiven = earlier.map(record -> fits(record, source, target)).orElse(true);
+        this.from = isAsGiven ? source : target;
+        this.to = isAsGiven ? target : source;
+        earlier.ifPresent(this::recognise);
+    }
+
+    private static Path newFolder(Path root, String name) {
+        return root.resolve(
+                name.replaceAll("[^\\w.-]", "_") + "-" + Instant.now().getEpochSecond());
+    }
+
+    private void recognise(MigrationRecord record) {
+        from.recognise(record.from().servers());
+        to.recognise(record.to().servers());
+    }
+
+    /** The migrations that were begun and not finished. */
+    public static List<MigrationRecord> unfinished(Path root) {
+        return List.copyOf(MigrationFolder.all(root).values());
+    }
+
+    private static boolean fits(MigrationRecord record, Side from, Side to) {
+        return !Collections.disjoint(record.from().servers(), from.places())
+                && !Collections.disjoint(record.to().servers(), to.places());
+    }
+
+    /** Empty if this migration has not begun. */
+    public Optional<MigrationRecord> earlier() {
+        return earlier;
+    }
+
+    /** Why there is nothing to resume or finish. A side may be read-only from a migration whose folder is gone. */
+    public MigrationException notBegun() {
+        return Stream.of(from, to)
+                .filter(MigrationService::hasBackups)
+                .map(side -> new MigrationException(Kind.LEFT_READ_ONLY, side.name()))
+                .findFirst()
+                .orElseGet(() -> new MigrationException(Kind.NOT_BEGUN));
+    }
+
+    /** The side that the applications use. */
+    public Side from() {
+        return from;
+    }
+
+    /** Changes nothing. */
+    public MigrationPreview preview() {
+        MigrationPreview preview = MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        return preview.stopsAtArrays()
+                ? FormatInspection.findArray(from, preview.from())
+                        .map(preview::withArray)
+                        .orElse(preview)
+                : preview;
+    }
+
+    /** The risks that count as accepted: these, and those of earlier starts. */
+    public Set<Kind> accepted(Set<Kind> now) {
+        Set<Kind> all = new TreeSet<>(now);
+        earlier.ifPresent(record -> all.addAll(record.accepted()));
+        return all;
+    }
+
+    /**
+     * Starts or resumes the migration on threads of its own.
+     *
+     * @param keysPerSecond 0 for no limit
+     * @param permission runs in every round, and ends the migration if it throws a {@link MigrationException}
+     */
+    public MigrationRun start(MigrationPreview preview, Set<Kind> accepted, long keysPerSecond, Runnable permission) {
+        Set<Kind> all = accepted(accepted);
+        preview.obstacles(all).stream().findFirst().ifPresent(obstacle -> {
+            throw new MigrationException(obstacle);
+        });
+        Set<Kind> lasting = all.stream().filter(risk -> !ONCE.contains(risk)).collect(Collectors.toSet());
+        MigrationFolder folder = take(lasting);
+        recognise(folder.record());
+        MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission);
+        run.limit(keysPerSecond);
+        return run;
+    }
+
+    /** The next start runs this command first. For a switch that is done, but whose command has failed. */
+    public void redirectAgain(String command) {
+        try (MigrationFolder folder = take(Set.of())) {
+            folder.save(folder.record().redirecting(Optional.of(command)));
+        }
+    }
+
+    private MigrationFolder take(Set<Kind> accepted) {
+        return MigrationFolder.take(path, saved -> {
+            if (!saved.map(MigrationRecord::switches).equals(earlier.map(MigrationRecord::switches))) {
+                throw new MigrationException(Kind.IN_USE);
+            }
+            MigrationRecord record = saved.orElse(MigrationRecord.of(from.name(), to.name()));
+            return Optional.of(record.accepting(accepted).withServers(from.places(), to.places()));
+        });
+    }
+
+    /**
+     * Ends the migration for good: deletes its keys, its user and its files. All data stay on both sides.
+     *
+     * @param reopens whether the deployment that applications have left becomes writable again
+     * @return what the user should know
+     */
+    public List<Notice> finish(boolean reopens) {
+        if (earlier.isEmpty() && reopens) {
+            return reopenBoth();
+        } else if (earlier.isEmpty()) {
+            throw notBegun();
+        }
+        try (MigrationFolder folder = take(Set.of());
+                WriteAccess used = new WriteAccess(from, folder.record().from().name(), folder);
+                WriteAccess left = new WriteAccess(to, folder.record().to().name(), folder)) {
+            int slots = PositionKeys.count(from.complete(), to.complete());
+            int switches = folder.record().switches();
+            boolean wasClosed = switches > 1 || !used.closed().isEmpty();
+            List<Notice> notes = new ArrayList<>();
+            used.open();
+            if (reopens) {
+                left.open();
+            }
+            if (switches > 0) {
+                notes.addAll(cleanUp(used, slots));
+            }
+            notes.addAll(cleanUp(left, slots));
+            if (wasClosed) {
+                used.savedRights().ifPresent(notes::add);
+            }
+            if (reopens && switches > 0) {
+                left.savedRights().ifPresent(notes::add);
+            }
+            used.stillClosed().ifPresent(notes::add);
+            left.stillClosed().ifPresent(notes::add);
+            folder.delete().ifPresent(notes::add);
+            return notes;
+        }
+    }
+
+    private static List<Notice> cleanUp(WriteAccess side, int slots) {
+        MigrationRun.deletePositions(side, slots);
+        return side.deleteUser();
+    }
+
+    /** Without a record, the servers know their previous rights. */
+    private List<Notice> reopenBoth() {
+        List<Side> closed =
+                Stream.of(from, to).filter(MigrationService::hasBackups).toList();
+        if (closed.isEmpty()) {
+            throw new MigrationException(Kind.NOT_BEGUN);
+        }
+        return closed.stream().flatMap(side -> reopen(root, side).stream()).toList();
+    }
+
+    private static boolean hasBackups(Side side) {
+        return Inspection.of(side).users().hasBackups();
+    }
+
+    /**
+     * Gives a deployment the rights back that a switch has taken, and ends that migration. This needs neither the other side nor the migration's folder.
+     * The deployment lacks the writes that did not reach it.
+     *
+     * @param root the folder of all migrations
+     */
+    public static List<Notice> reopen(Path root, Side side) {
+        Layout layout = side.complete();
+        Optional<Path> known = MigrationFolder.all(root).entrySet().stream()
+                .filter(entry -> leftSide(entry.getValue(), side).isPresent())
+                .map(Map.Entry::getKey)
+                .findFirst();
+        if (known.isEmpty() && !hasBackups(side)) {
+            throw new MigrationException(Kind.NOT_CLOSED, side.name());
+        }
+        MigrationRecord fresh = MigrationRecord.of(side.name(), side.name()).withServers(side.places(), List.of());
+        try (MigrationFolder folder = MigrationFolder.take(
+                        known.orElse(newFolder(root, side.name())), saved -> saved.or(() -> Optional.of(fresh)));
+                WriteAccess left =
+                        new WriteAccess(side, leftSide(folder.record(), side).orElse(side.name()), folder)) {
+            if (known.isEmpty() || !left.closed().isEmpty()) {
+                left.recallBackups(layout);
+            }
+            left.openMasters();
+            List<Notice> notes = new ArrayList<>(cleanUp(left, HashSlot.COUNT));
+            left.savedRights().ifPresent(notes::add);
+            left.stillClosed().ifPresent(notes::add);
+            folder.delete().ifPresent(notes::add);
+            return notes;
+        }
+    }
+
+    /** The name of the side in the record, if applications have left it, or if it became read-only in a switch that did not end. */
+    private static Optional<String> leftSide(MigrationRecord record, Side side) {
+        return Stream.of(record.to(), record.from())
+                .filter(one -> !Collections.disjoint(one.servers(), side.places()))
+                .filter(one ->
+                        !record.closedAt(one.name()).isEmpty() || record.switches() > 0 && one.equals(record.to()))
+                .map(MigrationRecord.Side::name)
+                .findFirst();
+    }
+}

@@ -1,0 +1,90 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
+
+/** What the threads of a migration tell each other and the user. Any thread may use it. */
+final class Progress {
+    private static final int MAX_EXAMPLES = 100;
+    private static final int MAX_NOTES = 1_000;
+
+    final Pace pace = new Pace();
+    final AtomicLong copiedKeys = new AtomicLong();
+    final AtomicLong comparedKeys = new AtomicLong();
+
+    private final AtomicLong writtenBytes = new AtomicLong();
+    private final AtomicLong differences = new AtomicLong();
+    private final List<MigrationStatus.Difference> examples = new CopyOnWriteArrayList<>();
+    private final List<Notice> notes = new CopyOnWriteArrayList<>();
+    private volatile Optional<Notice> awaited = Optional.empty();
+    private volatile boolean isStopping;
+    private volatile boolean isPaused;
+    private volatile boolean isHurried;
+
+    void wrote(long bytes) {
+        writtenBytes.addAndGet(bytes);
+    }
+
+    long writtenBytes() {
+        return writtenBytes.get();
+    }
+
+    void differs(Key key, MigrationStatus.Difference.Kind kind) {
+        if (differences.incrementAndGet() <= MAX_EXAMPLES) {
+            examples.add(new MigrationStatus.Difference(key.id(), kind));
+        }
+    }
+
+    MigrationStatus.Comparison comparison() {
+        return new MigrationStatus.Comparison(comparedKeys.get(), differences.get(), List.copyOf(examples));
+    }
+
+    void note(Notice notice) {
+        if (notes.size() < MAX_NOTES) {
+            notes.add(notice);
+        }
+    }
+
+    List<Notice> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** @param trouble empty if it has passed */
+    void waitsFor(Optional<Notice> trouble) {
+        awaited = trouble;
+    }
+
+    Optional<Notice> awaited() {
+        return awaited;
+    }
+
+    void stop() {
+        isStopping = true;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    void pause(boolean paused) {
+        isPaused = paused;
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** While the applications wait, nothing is tried twice. */
+    void hurry(boolean hurried) {
+        isHurried = hurried;
+    }
+
+    boolean isHurried() {
+        return isHurried;
+    }
+}

@@ -1,0 +1,114 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+
+/**
+ * Spares a {@link Comparison} the keys that cheap commands prove to be equal. It checks one page of SCAN on a thread of its own, while the caller reads the
+ * next. So each method returns the unproven keys of the <em>previous</em> call, and throws what that check has thrown. For one thread.
+ */
+final class QuickCheck implements AutoCloseable {
+    /** Keeps the reply to one MGET so short that other clients hardly wait. */
+    private static final int MAX_STRING_BYTES = 1 << 10;
+
+    private final Direction run;
+    private final Links source;
+    private final Links target;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("migration-check").factory());
+    private CompletableFuture<List<Key>> previous = CompletableFuture.completedFuture(List.of());
+
+    QuickCheck(Direction run) {
+        this.run = run;
+        this.source = new Links(run.from, "MGET");
+        this.target = new Links(run.to, "GETRANGE");
+    }
+
+    /** Returns the result of the last check, and begins this one. */
+    private List<Key> next(Supplier<List<Key>> check) {
+        CompletableFuture<List<Key>> result = previous;
+        previous = CompletableFuture.supplyAsync(check, thread);
+        try {
+            return result.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    List<Key> finish() {
+        return next(List::of);
+    }
+
+    /** Proves that the source has all these keys. */
+    List<Key> exist(List<Key> keys) {
+        return next(() -> askAtOnce("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
+    }
+
+    /** Proves that the short strings among the keys are equal. Their expiry is left out if no key of either side has one. */
+    List<Key> compare(List<Key> keys, List<Key> strings, boolean hasExpiries) {
+        return next(() -> {
+            Map<Key, NodeReply> equal = equalStrings(strings);
+            if (hasExpiries) {
+                Function<Key, NodeCommand> expiry = key -> NodeCommand.of("PEXPIRETIME", key);
+                Map<Key, NodeReply> one = source.about(run.from.last(), equal.keySet(), expiry);
+                Map<Key, NodeReply> other = target.about(run.to.last(), equal.keySet(), expiry);
+                equal.keySet()
+                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at && at.equals(other.get(key))));
+            }
+            return keys.stream().filter(key -> !equal.containsKey(key)).toList();
+        });
+    }
+
+    /** The target is read first: it shows which strings are short. */
+    private Map<Key, NodeReply> equalStrings(List<Key> strings) {
+        Map<Key, NodeReply> copies = target.about(run.to.last(), strings, QuickCheck::beginning);
+        // GETRANGE does not tell a missing key from an empty one
+        copies.values().removeIf(value -> length(value) == 0 || length(value) > MAX_STRING_BYTES);
+        List<Key> keys = strings.stream().filter(copies::containsKey).toList();
+        List<NodeReply> originals = askAtOnce("MGET", keys).items();
+        Map<Key, NodeReply> single =
+                originals.isEmpty() ? source.about(run.from.last(), keys, QuickCheck::beginning) : Map.of();
+        for (int i = 0; i < keys.size(); i++) {
+            NodeReply original = originals.isEmpty() ? single.get(keys.get(i)) : originals.get(i);
+            copies.computeIfPresent(keys.get(i), (key, copy) -> copy.equals(original) ? copy : null);
+        }
+        return copies;
+    }
+
+    private static int length(NodeReply value) {
+        return value instanceof NodeReply.Text text ? text.bytes().length : 0;
+    }
+
+    private static NodeCommand beginning(Key key) {
+        return NodeCommand.of("GETRANGE", key, 0, MAX_STRING_BYTES);
+    }
+
+    /** Asks the source, unless it is scanned or a cluster. In a cluster, the keys of one command must be in one slot. */
+    private NodeReply askAtOnce(String name, List<Key> keys) {
+        Layout from = run.from.last();
+        if (keys.isEmpty() || from.isCluster() || !from.isComplete() || run.streams.isScanning()) {
+            return new NodeReply.Nil();
+        }
+        NodeCommand command =
+                NodeCommand.of(Stream.concat(Stream.of(name), keys.stream()).toArray());
+        return source.tryAsk(from.addresses().getFirst(), keys.getFirst().database(), command);
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+        source.close();
+        target.close();
+    }
+}

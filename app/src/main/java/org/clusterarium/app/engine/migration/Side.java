@@ -1,0 +1,243 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.DirectSocket;
+import org.clusterarium.app.engine.connect.FailureText;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.survey.NodeQueries;
+import org.clusterarium.app.engine.monitor.survey.Survey;
+import org.clusterarium.app.engine.operation.verify.RefusedCommands;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** One of the two deployments of a migration. Any thread may use it. */
+public final class Side {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final String name;
+    private final String way;
+    private final ServerGateway gateway;
+    private final Supplier<Optional<NodeAddress>> sentinels;
+    private final List<NodeAddress> seeds;
+    private final Set<NodeAddress> known = new LinkedHashSet<>();
+    private volatile List<String> recorded = List.of();
+    private volatile boolean hasSentinels;
+    private volatile Layout last = new Layout(false, List.of(), List.of());
+
+    /**
+     * @param way the SSH server behind which it is, or empty: the same address can be another server there
+     * @param gateway in mode OPERATE
+     * @param seeds the addresses that the user has named
+     * @param servers where they are reached
+     * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels, or if none answers
+     */
+    public Side(
+            String name,
+            String way,
+            ServerGateway gateway,
+            List<NodeAddress> seeds,
+            List<NodeAddress> servers,
+            Supplier<Optional<NodeAddress>> sentinels) {
+        this.name = name;
+        this.way = way;
+        this.gateway = gateway;
+        this.seeds = seeds;
+        this.sentinels = sentinels;
+        known.addAll(servers);
+        gateway.timeout(TIMEOUT);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Asks all servers. Blocks. */
+    synchronized Layout look() {
+        long began = Pace.millis();
+        Layout layout = ask();
+        // a question fails at once if the server has closed the connection, as it does after each failover by Sentinels
+        last = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
+        return last;
+    }
+
+    private Layout ask() {
+        Optional<NodeAddress> named = sentinels.get().map(NodeAddress::withoutBus);
+        hasSentinels |= named.isPresent();
+        if (hasSentinels && named.isEmpty()) {
+            // they may have promoted a replica on the other side of a partition
+            return new Layout(false, List.of(), last.servers());
+        }
+        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
+                .of(named.map(List::of).orElse(List.copyOf(known))));
+        if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
+            answers.removeAll(MemberViews.ofOthers(answers));
+        }
+        Layout layout = Layout.of(answers, named, runIds(answers));
+        if (layout.isCluster() && layout.isComplete()) {
+            // a node that has left may join another cluster
+            known.clear();
+        }
+        known.addAll(layout.servers());
+        return layout;
+    }
+
+    /** The {@code run_id} of each master. A survey does not have them for a cluster. */
+    private Map<NodeAddress, String> runIds(List<NodeObservation> answers) {
+        List<NodeAddress> masters = answers.stream()
+                .filter(answer -> answer.info().master())
+                .map(NodeObservation::address)
+                .toList();
+        Map<NodeAddress, String> runIds = new HashMap<>();
+        NodeQueries.each(masters, master -> gateway.forPolling().send(master, NodeCommand.of("INFO", "server")))
+                .forEach((master, reply) -> {
+                    if (reply instanceof NodeReply.Text) {
+                        // a service that hides the run id is at least told apart by its address
+                        runIds.put(master, InfoReply.of(reply).text("run_id").orElse(master.hostAndPort()));
+                    }
+                });
+        return runIds;
+    }
+
+    /** Names the replicas that may lack keys of their masters. All their refusals count, because an earlier process may have copied the keys. Blocks. */
+    List<Notice> replicaDoubts() {
+        Layout layout = last;
+        List<Notice> doubts = new ArrayList<>();
+        Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
+        layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.forPolling(), server)));
+        for (NodeAddress master : layout.addresses()) {
+            InfoReply ofMaster = Objects.requireNonNull(infos.remove(master));
+            infos.forEach((server, info) -> {
+                if (info.text("master_replid").equals(ofMaster.text("master_replid"))) {
+                    doubt(server, ofMaster).ifPresent(doubts::add);
+                }
+            });
+        }
+        return doubts;
+    }
+
+    private Optional<Notice> doubt(NodeAddress replica, InfoReply ofMaster) {
+        Optional<Long> refused = RefusedCommands.awaitReplica(gateway.forPolling(), replica, ofMaster)
+                .map(info -> NodeInfo.of(info).refusedWrites());
+        return refused.isEmpty()
+                ? Optional.of(Notice.of(Kind.REPLICA_BEHIND, replica.hostAndPort()))
+                : refused.filter(count -> count > 0)
+                        .map(count -> Notice.of(Kind.REPLICA_REFUSED, replica.hostAndPort(), count));
+    }
+
+    boolean hasSentinels() {
+        return hasSentinels;
+    }
+
+    /** The result of the last look. */
+    Layout last() {
+        return last;
+    }
+
+    /** @throws MigrationException if a slot has no master that answers */
+    Layout complete() {
+        Layout layout = look();
+        if (!layout.isComplete()) {
+            throw new MigrationException(Kind.NO_MASTER, name);
+        }
+        return layout;
+    }
+
+    /** The addresses by which a migration recognises the deployment when it is resumed. */
+    List<String> places() {
+        return last.servers().stream().map(this::place).toList();
+    }
+
+    private String place(NodeAddress server) {
+        return (way.isEmpty() ? "" : way + "/") + server.hostAndPort();
+    }
+
+    /** The migration has begun with these {@link #places}. From now on, the master may move among them. */
+    void recognise(List<String> places) {
+        recorded = places;
+    }
+
+    /** The master of the last look, if the user has named only replicas of it. They may belong to a deployment that the user does not mean. */
+    Optional<String> unnamedMaster() {
+        Layout layout = last;
+        if (layout.isCluster() || hasSentinels && !recorded.isEmpty()) {
+            return Optional.empty();
+        }
+        return layout.addresses().stream()
+                .filter(master -> !recorded.contains(place(master)) && areSeedsReplicas())
+                .map(NodeAddress::hostAndPort)
+                .findFirst();
+    }
+
+    private boolean areSeedsReplicas() {
+        List<String> roles = NodeQueries.each(
+                        seeds, seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
+                .values()
+                .stream()
+                .filter(NodeReply::answered)
+                .map(reply -> InfoReply.of(reply).text("role").orElse(""))
+                .toList();
+        return !roles.isEmpty() && roles.stream().allMatch("slave"::equals);
+    }
+
+    /** @throws MigrationException if there is an {@link #unnamedMaster} now */
+    void requireNamedMaster() {
+        complete();
+        unnamedMaster().ifPresent(master -> {
+            throw new MigrationException(Kind.TARGET_IS_REPLICA, name, master);
+        });
+    }
+
+    /** @param purpose the command that the audit log gets */
+    DirectSocket connect(NodeAddress server, String purpose) {
+        try {
+            return gateway.forMigration(server, NodeCommand.of(purpose));
+        } catch (IOException e) {
+            throw lost(server, e);
+        } catch (IllegalStateException e) {
+            throw notLogged(e);
+        }
+    }
+
+    /** Writes a command into the audit log, before it is sent. */
+    void log(NodeAddress server, NodeCommand command) {
+        try {
+            gateway.log(server, command);
+        } catch (IllegalStateException e) {
+            throw notLogged(e);
+        }
+    }
+
+    /** The audit log cannot be written, so nothing may be changed. */
+    private static MigrationException notLogged(IllegalStateException failure) {
+        return new MigrationException(Kind.NOT_LOGGED, String.valueOf(failure.getMessage()));
+    }
+
+    static MigrationException lost(NodeAddress server, IOException failure) {
+        NodeReply why = FailureText.reply(failure);
+        return why instanceof NodeReply.Error refusal
+                        && Set.of("WRONGPASS", "NOAUTH").contains(refusal.code())
+                ? MigrationException.answered(server, "AUTH", refusal)
+                : new MigrationException(Kind.NO_ANSWER, server.hostAndPort(), why.complaint());
+    }
+}

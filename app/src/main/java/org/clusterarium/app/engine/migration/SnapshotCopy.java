@@ -1,0 +1,153 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.app.engine.keys.ShardFile;
+import org.clusterarium.embeddednode.data.rdb.RdbFile;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Position;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.Transaction.Write;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Writes the snapshot of one stream to the target, a portion at a time. */
+final class SnapshotCopy implements AutoCloseable {
+    private static final int PORTION_KEYS = 5_000;
+    private static final int PORTION_BYTES = 1 << 20;
+    /** Shorter strings are written by SET, which costs the target less than RESTORE. */
+    private static final int LONGEST_TEXT = 4 << 10;
+
+    private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
+
+    private final Spool spool;
+    private final Replay replay;
+    private final Target target;
+    private final Values values;
+    private final ShardFile source;
+    private final RdbFile file;
+    private final SlotSet wanted;
+    private final SlotSet moving;
+    private long position;
+
+    /** @param from the target has the keys before this position */
+    SnapshotCopy(Spool spool, long from, Streams streams, Replay replay, Target target, Values values)
+            throws IOException {
+        this.spool = spool;
+        this.replay = replay;
+        this.target = target;
+        this.values = values;
+        this.position = from;
+        this.wanted = replay.before(spool.number(), spool.head().snapshotBytes(), streams.claimedBy(spool));
+        this.moving = SlotSet.ALL.minus(spool.head().claimed()).minus(streams.claimedAfter(spool));
+        this.source = new ShardFile(spool.snapshot());
+        try {
+            this.file = RdbFile.open(source, true);
+        } catch (IOException | RuntimeException e) {
+            source.close();
+            throw e;
+        }
+    }
+
+    /** Deletes what the target has in slots that have nothing of this stream yet. */
+    void clear() throws IOException {
+        SlotSet fresh = replay.before(spool.number(), 0, wanted);
+        if (!fresh.isEmpty()) {
+            requireNoLoss(values.isWayBack() ? fresh : fresh.and(replay.copiedEarlier()));
+            target.scan(fresh, values, target::delete);
+            replay.begin(spool.number(), fresh);
+        }
+    }
+
+    private void requireNoLoss(SlotSet slots) throws IOException {
+        long before = target.count(slots, values);
+        long now = 0;
+        RdbFile counted = RdbFile.open(source, false);
+        while (2 * now < before && counted.next()) {
+            now += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
+        }
+        values.requireNoLoss(
+                spool.master()
+                        .map(NodeAddress::hostAndPort)
+                        .orElse(values.from().name()),
+                now,
+                before);
+    }
+
+    /** After the last key that the target has confirmed. */
+    Position position() {
+        return new Position(position, 0);
+    }
+
+    boolean isDone() {
+        return position >= spool.head().snapshotBytes();
+    }
+
+    /** Copies some keys, and returns their number. */
+    int step(int most) throws IOException {
+        Map<Integer, List<Transaction>> byDatabase = new HashMap<>();
+        int keys = 0;
+        long start = Math.max(position, file.offset());
+        boolean hasMore = true;
+        while (keys < Math.min(most, PORTION_KEYS)
+                && file.offset() - start < PORTION_BYTES
+                && (hasMore = file.next())) {
+            byte[] name = file.key();
+            if (file.offset() <= position || PositionKeys.contains(name) || !values.has(file.database())) {
+                continue;
+            }
+            int slot = HashSlot.of(name);
+            if (moving.contains(slot)) {
+                replay.distrust(Key.of(file.database(), name));
+            } else if (wanted.contains(slot)) {
+                byDatabase
+                        .computeIfAbsent(file.database(), any -> new ArrayList<>())
+                        .add(new Transaction(slot, writes(name)));
+                keys++;
+            }
+        }
+        byDatabase.values().forEach(target::write);
+        position = hasMore ? Math.max(position, file.offset()) : spool.head().snapshotBytes();
+        if (isDone()) {
+            replay.reached(spool.number(), position, wanted);
+        }
+        return keys;
+    }
+
+    private List<Write> writes(byte[] name) throws IOException {
+        int database = file.database();
+        byte[] text = file.text(LONGEST_TEXT);
+        if (text != null && text.length <= LONGEST_TEXT) {
+            NodeCommand set = file.expires()
+                    ? NodeCommand.of(SET, name, text, "PXAT", Math.max(1, file.expireAtMillis()))
+                    : NodeCommand.sharing(List.of(SET, name, text));
+            return List.of(new Write(database, set, List.of()));
+        }
+        target.requireRoom(name, file.valueBytes());
+        return values
+                .writing(
+                        Key.of(database, name),
+                        file.payload(),
+                        file.expires() ? Math.max(1, file.expireAtMillis()) : -1)
+                .stream()
+                .map(command -> new Write(database, command, List.of()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        try {
+            source.close();
+        } catch (IOException e) {
+            // it was only read
+        }
+    }
+}

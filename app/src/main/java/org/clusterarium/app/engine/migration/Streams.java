@@ -1,0 +1,293 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.StreamHead;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a {@link Receiver} at every master of the source, through failovers and changes of the cluster. Any thread may use it. */
+final class Streams implements AutoCloseable {
+    private static final long LOOK_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 200;
+    /** Each try may make the source fork. */
+    private static final long LONGEST_RETRY_MILLIS = 30_000;
+
+    private static final int MAX_DOUBLINGS = 8;
+
+    private final Side source;
+    private final MigrationFolder folder;
+    private final Path place;
+    private final Consumer<Notice> notes;
+    private final NavigableMap<Integer, Spool> spools = new ConcurrentSkipListMap<>();
+    private final Map<NodeAddress, Receiver> receivers = new ConcurrentHashMap<>();
+    private final Set<Spool> offered = ConcurrentHashMap.newKeySet();
+    private final Map<NodeAddress, Notice> failures = new ConcurrentHashMap<>();
+    private final Semaphore news = new Semaphore(0);
+    private final AtomicInteger brokenCopies = new AtomicInteger();
+    private volatile long notBeforeMillis = Pace.millis();
+    private volatile boolean isScanning;
+    private volatile boolean isClosed;
+
+    /**
+     * Where the streams were at one moment.
+     *
+     * @param layout of the source just before
+     */
+    record Goal(Layout layout, Map<Spool, Long> positions) {
+        boolean isReached() {
+            return positions.entrySet().stream().allMatch(goal -> goal.getKey().confirmed() >= goal.getValue());
+        }
+
+        boolean isOnDisk() {
+            return positions.entrySet().stream().allMatch(goal -> goal.getKey().end() >= goal.getValue());
+        }
+    }
+
+    /** @param isScanning whether the source is known to refuse replicas */
+    Streams(Side source, MigrationFolder folder, boolean isScanning, Consumer<Notice> notes) {
+        this.source = source;
+        this.folder = folder;
+        this.place = folder.streams(folder.record().switches());
+        this.isScanning = isScanning;
+        this.notes = notes;
+        try {
+            for (Path one : Folders.list(place)) {
+                Spool.open(one)
+                        .filter(any -> !isScanning)
+                        .ifPresentOrElse(spool -> spools.put(spool.number(), spool), () -> Folders.delete(one));
+            }
+        } catch (IOException e) {
+            throw Folders.failed(place, e);
+        }
+    }
+
+    void start() {
+        attach(source.last());
+        Thread.ofPlatform().daemon().name("migration-source").start(() -> {
+            while (!isClosed) {
+                Pace.sleep(isFollowing() ? LOOK_MILLIS : RETRY_MILLIS);
+                try {
+                    attach(source.look());
+                } catch (CompletionException | IllegalStateException gatewayClosed) {
+                    LoggerFactory.getLogger(Streams.class).debug("No look at the source", gatewayClosed);
+                }
+            }
+        });
+    }
+
+    private synchronized void attach(Layout layout) {
+        receivers.forEach((server, receiver) -> {
+            if (isScanning || layout.isComplete() && layout.masterAt(server).isEmpty()) {
+                receiver.close();
+            }
+        });
+        failures.keySet().retainAll(layout.addresses());
+        for (Layout.Master master : layout.masters()) {
+            if (!isClosed
+                    && !isScanning
+                    && !receivers.containsKey(master.address())
+                    && Pace.millis() >= notBeforeMillis) {
+                Optional<Spool> earlier = spools.descendingMap().values().stream()
+                        .filter(spool -> spool.hasSnapshot() && spool.master().isEmpty() && !offered.contains(spool))
+                        .filter(spool ->
+                                master.histories().contains(spool.head().replicationId()))
+                        .findFirst();
+                earlier.ifPresent(offered::add);
+                Receiver receiver = new Receiver(source, master.address(), this);
+                receivers.put(master.address(), receiver);
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("migration-replica")
+                        .start(() -> receive(master.address(), receiver, earlier));
+            }
+        }
+    }
+
+    private void receive(NodeAddress master, Receiver receiver, Optional<Spool> earlier) {
+        try {
+            receiver.run(earlier);
+        } catch (MigrationException e) {
+            if (e.notice().kind() == Kind.NO_REPLICATION && !isScanning) {
+                isScanning = true;
+                notes.accept(e.notice());
+            }
+            failures.put(master, e.notice());
+        } catch (RuntimeException e) {
+            failures.put(master, Notice.of(Kind.FAILED, e.toString()));
+        } finally {
+            for (Spool spool : spools.values()) {
+                if (!spool.hasSnapshot() && spool.master().isEmpty() && !offered.contains(spool)) {
+                    discard(spool);
+                    notBeforeMillis = Pace.millis()
+                            + Math.min(
+                                    LONGEST_RETRY_MILLIS,
+                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MAX_DOUBLINGS));
+                }
+            }
+            earlier.ifPresent(offered::remove);
+            receivers.remove(master);
+        }
+    }
+
+    /** A master sends a snapshot. */
+    synchronized Spool begin(NodeAddress master, StreamHead head) {
+        try {
+            if (isClosed) {
+                throw new IOException("The migration has stopped");
+            }
+            Spool spool = Spool.create(place.resolve(Integer.toString(folder.nextStream())), head);
+            if (spools.values().stream()
+                    .anyMatch(other -> other.hasSnapshot()
+                            && !other.head().claimed().and(head.claimed()).isEmpty())) {
+                notes.accept(Notice.of(Kind.FULL_COPY, master.hostAndPort()));
+            }
+            spool.connected(master);
+            spools.put(spool.number(), spool);
+            return spool;
+        } catch (IOException e) {
+            throw Folders.failed(place, e);
+        }
+    }
+
+    /** Whether the source refuses replicas, so that only comparing finds its changes. */
+    boolean isScanning() {
+        return isScanning;
+    }
+
+    /** The oldest first. */
+    Collection<Spool> all() {
+        return spools.values();
+    }
+
+    Optional<Spool> at(NodeAddress master) {
+        return spools.descendingMap().values().stream()
+                .filter(spool -> spool.master().equals(Optional.of(master)))
+                .findFirst();
+    }
+
+    /** Whether every slot has a master that sends its stream. */
+    boolean isFollowing() {
+        Layout layout = source.last();
+        return layout.isComplete()
+                && (isScanning
+                        || layout.addresses().stream()
+                                .allMatch(master -> at(master).isPresent()));
+    }
+
+    /** Why it is not following. */
+    Optional<Notice> trouble() {
+        Layout layout = source.last();
+        if (!layout.isComplete()) {
+            return Optional.of(Notice.of(Kind.NO_MASTER, source.name()));
+        }
+        return layout.addresses().stream()
+                .filter(master -> !isScanning && at(master).isEmpty())
+                .map(failures::get)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /** Streams that no master will continue. */
+    List<Spool> ended() {
+        // each master is asked once, for a connection can come and go meanwhile
+        Layout layout = source.last();
+        List<Spool> followed = layout.addresses().stream()
+                .flatMap(master -> at(master).stream())
+                .toList();
+        if (!layout.isComplete()
+                || !isScanning && followed.size() < layout.masters().size()) {
+            return List.of();
+        }
+        return spools.values().stream()
+                .filter(spool -> !followed.contains(spool) && spool.master().isEmpty())
+                .toList();
+    }
+
+    /** Deletes a stream. If it has a master, that master will send a new snapshot. */
+    void discard(Spool spool) {
+        spools.remove(spool.number());
+        spool.master().map(receivers::get).ifPresent(Receiver::close);
+        Folders.delete(spool.folder());
+    }
+
+    /** The slots that the snapshot of a stream decides: a later snapshot knows better. */
+    SlotSet claimedBy(Spool spool) {
+        return spool.head().claimed().minus(claimedAfter(spool));
+    }
+
+    SlotSet claimedAfter(Spool spool) {
+        return spools.tailMap(spool.number(), false).values().stream()
+                .filter(Spool::hasSnapshot)
+                .map(later -> later.head().claimed())
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+    }
+
+    /** Asks the masters how far they are. Empty unless all of them are followed. */
+    Optional<Goal> goal(Links links) {
+        Layout layout = source.last();
+        Map<Spool, Long> positions = new HashMap<>();
+        if (!isScanning) {
+            links.exchange(Links.each(layout.addresses(), KeyValue.ROLE)).forEach((master, replies) -> {
+                OptionalLong offset = KeyValue.offset(Links.required(master, KeyValue.ROLE, replies.getFirst()));
+                at(master)
+                        .filter(spool -> spool.hasSnapshot() && offset.isPresent())
+                        .ifPresent(spool -> positions.put(spool, spool.positionOf(offset.orElseThrow())));
+            });
+        }
+        boolean isWhole = layout.isComplete()
+                && (isScanning || positions.size() == layout.masters().size());
+        return isWhole ? Optional.of(new Goal(layout, positions)) : Optional.empty();
+    }
+
+    /** There is something to do for the thread that writes to the target. */
+    void arrived() {
+        if (news.availablePermits() == 0) {
+            news.release();
+        }
+    }
+
+    void await(long millis) {
+        try {
+            if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+                news.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns when no thread appends any more, or after a second. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        long enough = Pace.millis() + LOOK_MILLIS;
+        while (!receivers.isEmpty() && Pace.millis() < enough) {
+            receivers.values().forEach(Receiver::close);
+            Pace.sleep(1);
+        }
+    }
+}

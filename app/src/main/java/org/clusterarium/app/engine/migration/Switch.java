@@ -1,0 +1,203 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.clusterarium.app.engine.connect.DirectSocket;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.StreamHead;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Makes the target the deployment that applications use. Until the record says so, every failure leaves the source as it was.
+ *
+ * <ol>
+ *   <li>The masters of the source pause writes. The pause ends by itself, also if this process dies.
+ *   <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
+ *   <li>The source becomes read-only.
+ *   <li>The target shows that it has not changed since the comparison.
+ *   <li>The replication offsets of the target are saved. The old deployment will follow from there, without a copy.
+ * </ol>
+ */
+final class Switch {
+    /** Leaves time for the other steps within one second. */
+    private static final long DRAIN_MILLIS = 600;
+
+    private static final long REPLICAS_MILLIS = 300;
+    private static final long PAUSE_MILLIS = 3_000;
+
+    private final Direction direction;
+    private final WriteAccess source;
+    private final WriteAccess target;
+    private final MigrationFolder folder;
+    private final boolean stopsWrites;
+    private long beganMillis;
+
+    /** @param stopsWrites false if the user has stopped the applications instead */
+    Switch(Direction direction, WriteAccess source, WriteAccess target, MigrationFolder folder, boolean stopsWrites) {
+        this.direction = direction;
+        this.source = source;
+        this.target = target;
+        this.folder = folder;
+        this.stopsWrites = stopsWrites;
+    }
+
+    /**
+     * Returns when the record names the target as the deployment in use.
+     *
+     * @param canFollow whether the target accepts replicas
+     * @param writingUsers of the source, which the user knows to keep the right to write
+     * @throws MigrationException if it has not switched
+     */
+    void run(String redirect, boolean canFollow, Set<String> writingUsers) {
+        source.links().close();
+        target.links().close();
+        Layout from = source.side().complete();
+        direction.requireSameTarget();
+        if (canFollow) {
+            direction.target.layout().addresses().forEach(this::createBacklog);
+        }
+        direction.compareLibraries();
+        drain(PAUSE_MILLIS, () -> true);
+        List<Notice> doubts = List.of();
+        try {
+            if (stopsWrites) {
+                source.remember(from);
+            }
+            direction.progress.hurry(true);
+            beganMillis = Pace.millis();
+            if (stopsWrites) {
+                doubts = source.links()
+                        .changeCounted(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
+                drain(DRAIN_MILLIS, direction::isClean);
+                source.close(from);
+                source.requireClosed(from, writingUsers);
+            }
+            if (!source.side().complete().processes().equals(from.processes())) {
+                throw new MigrationException(Kind.NO_MASTER, source.side().name());
+            }
+            // if this process was slow, the pause has ended before the source became read-only
+            drain(DRAIN_MILLIS, direction::isClean);
+            awaitReplicas();
+            direction.target.watchMemory();
+            direction.requireSameTarget();
+            saveOffsets(canFollow);
+            folder.save(folder.record().switched(redirect));
+            doubts.forEach(direction.progress::note);
+        } catch (RuntimeException e) {
+            giveUp();
+            throw e;
+        } finally {
+            direction.progress.hurry(false);
+        }
+    }
+
+    /** A master without replicas keeps no commands. It begins when a replica asks, even if that one leaves at once. */
+    private void createBacklog(NodeAddress master) {
+        BooleanSupplier isActive = () -> target.links()
+                        .info(master, "replication")
+                        .number("repl_backlog_active")
+                        .orElse(1)
+                == 1;
+        if (!isActive.getAsBoolean()) {
+            try (DirectSocket link = target.side().connect(master, "PSYNC")) {
+                // a server refuses PSYNC while it has an answer to send
+                link.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
+                link.write(List.of(NodeCommand.of("PSYNC", "?", -1)));
+                Pace.await(PAUSE_MILLIS, isActive);
+            } catch (IOException e) {
+                throw Side.lost(master, e);
+            }
+        }
+    }
+
+    /** Until the target has everything that the source has now. */
+    private void drain(long mostMillis, BooleanSupplier isClean) {
+        long enough = Pace.millis() + mostMillis;
+        Optional<Streams.Goal> goal = direction.streams.goal(source.links());
+        while (goal.isPresent() && Pace.millis() < enough && direction.isInStep()) {
+            boolean hasMore = direction.work();
+            if (goal.get().isReached() && isClean.getAsBoolean() && direction.isInStep()) {
+                return;
+            } else if (!hasMore) {
+                direction.streams.await(1);
+            }
+        }
+        throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+    }
+
+    /** A failover of the target right after the switch must not lose the last writes. */
+    private void awaitReplicas() {
+        List<NodeAddress> replicated = direction.target.layout().masters().stream()
+                .filter(Layout.Master::hasReplicas)
+                .map(Layout.Master::address)
+                .toList();
+        Collection<List<NodeReply>> copies = direction
+                .target
+                .links()
+                .exchange(Links.each(replicated, NodeCommand.of("WAIT", 1, REPLICAS_MILLIS)))
+                .values();
+        if (copies.contains(List.of(new NodeReply.Int(0)))) {
+            throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+        }
+    }
+
+    private void saveOffsets(boolean canFollow) {
+        Path place = folder.streams(folder.record().switches() + 1);
+        Folders.delete(place);
+        Layout to = direction.target.layout();
+        for (Layout.Master master : canFollow ? to.masters() : List.<Layout.Master>of()) {
+            // a stream does not say which database is selected; after this write it is database 0
+            List<NodeCommand> commands = new ArrayList<>();
+            String mark = Long.toString(Pace.millis());
+            master.slots().stream().limit(1).mapToObj(PositionKeys::of).forEach(key -> {
+                commands.add(NodeCommand.of("HSET", key, "switch", mark));
+                commands.add(NodeCommand.of("HGET", key, "switch"));
+            });
+            commands.add(NodeCommand.of("INFO", "replication"));
+            List<NodeReply> replies = direction.target.links().send(master.address(), commands);
+            Links.required(master.address(), commands.getFirst(), replies.getFirst());
+            if (commands.size() > 1 && !replies.get(1).equals(NodeReply.Text.of(mark))) {
+                throw new MigrationException(Kind.NO_EFFECT, master.address().hostAndPort(), "HSET");
+            }
+            InfoReply info = InfoReply.of(Links.required(master.address(), commands.getLast(), replies.getLast()));
+            StreamHead head = new StreamHead(
+                    info.text("master_replid").orElse(""),
+                    info.number("master_repl_offset").orElse(0),
+                    to.stableAt(master.address()),
+                    0);
+            try {
+                Spool.create(place.resolve(Integer.toString(folder.nextStream())), head);
+            } catch (IOException e) {
+                throw Folders.failed(place, e);
+            }
+        }
+    }
+
+    private void giveUp() {
+        try {
+            source.open();
+        } finally {
+            if (stopsWrites) {
+                source.unpause();
+            }
+        }
+    }
+
+    /** Since the writes were paused. */
+    long millis() {
+        return Pace.millis() - beganMillis;
+    }
+}

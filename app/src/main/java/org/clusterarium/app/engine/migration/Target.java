@@ -1,0 +1,382 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Replay.Expiring;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.Transaction.Write;
+import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/** The deployment that is written to. For one thread. All methods block, and throw a {@link MigrationException} if they cannot do all. */
+final class Target implements AutoCloseable {
+    private static final String CLIENT_NAME = "clusterarium-migration";
+    private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
+    private static final Set<String> OWN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
+
+    private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
+    /** How long a write waits for a slot that is moving. After that the user is told. */
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    private static final long DENIED_MILLIS = 10_000;
+    private static final long RETRY_MILLIS = 20;
+    private static final long SLOW_RETRY_MILLIS = 625;
+    private static final long DEFAULT_BULK_BYTES = 512 << 20;
+
+    private final Side side;
+    private final Links links;
+    private final Risks risks;
+    private final Progress progress;
+    private Layout layout;
+    private final Map<NodeAddress, Long> evictedKeys = new HashMap<>();
+    private final Map<NodeAddress, Long> deniedCommands = new HashMap<>();
+    private OptionalLong deniedMillis = OptionalLong.empty();
+    private Expiring expiring = Expiring.NOTHING;
+    private Consumer<NodeCommand> confirmed = command -> {};
+    private long longestWord = DEFAULT_BULK_BYTES;
+
+    /** Throws unless the user has accepted the risk. */
+    interface Risks {
+        void require(Kind risk, Object... facts);
+    }
+
+    /** @param login what a connection sends to be allowed to write */
+    Target(Side side, Supplier<List<NodeCommand>> login, Risks risks, Progress progress) {
+        this.side = side;
+        this.risks = risks;
+        this.progress = progress;
+        this.layout = side.last();
+        this.links = new Links(
+                side,
+                "RESTORE",
+                () -> Stream.concat(login.get().stream(), Stream.of(NodeCommand.of("CLIENT", "SETNAME", CLIENT_NAME)))
+                        .toList());
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /** Finds the masters, and closes earlier connections there: their writes must not arrive after the positions were read. */
+    void connect() {
+        links.close();
+        layout = side.complete();
+        evictedKeys.clear();
+        watchMemory();
+        // a value is in memory several times while it is converted
+        longestWord = Runtime.getRuntime().maxMemory() / 6;
+        for (NodeAddress master : layout.addresses()) {
+            Matcher earlier =
+                    OWN_CLIENT.matcher(links.tryAsk(master, NodeCommand.of("CLIENT", "LIST", "TYPE", "normal"))
+                            .text()
+                            .orElse(""));
+            while (earlier.find()) {
+                links.tryAsk(master, NodeCommand.of("CLIENT", "KILL", "ID", earlier.group(1)));
+            }
+            for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
+                longestWord =
+                        Math.min(longestWord, links.parameter(master, limit).orElse(DEFAULT_BULK_BYTES));
+            }
+        }
+    }
+
+    /** Begins to count writes anew. */
+    WriteCounter countWrites(WriteCommands commands) {
+        WriteCounter counter = new WriteCounter(links, layout.addresses(), commands);
+        confirmed = counter::sent;
+        return counter;
+    }
+
+    /** @throws MigrationException if a master has failed over or restarted since {@link #connect}: it may have lost writes */
+    void requireSameMasters() {
+        Layout now = side.complete();
+        if (!now.processes().equals(layout.processes())) {
+            throw new MigrationException(Kind.NO_MASTER, side.name());
+        }
+        layout = now;
+    }
+
+    /** @throws MigrationException if the target, or this program, cannot take so many bytes at once */
+    void requireRoom(byte[] key, long bytes) {
+        if (bytes > longestWord) {
+            throw new MigrationException(Kind.VALUE_TOO_LARGE, KeyName.of(key), bytes, longestWord);
+        }
+    }
+
+    /** The answers to HGETALL of the position keys of the first slots. */
+    List<NodeReply> positions(int slots) {
+        return List.copyOf(positions(IntStream.range(0, slots)).values());
+    }
+
+    /** The replies to HGETALL of the position keys of these slots. */
+    SortedMap<Integer, NodeReply> positions(IntStream slots) {
+        SortedMap<Integer, NodeReply> stored = new TreeMap<>();
+        List<Transaction> questions = slots.mapToObj(slot -> new Transaction(
+                        slot, List.of(new Write(0, NodeCommand.of("HGETALL", PositionKeys.of(slot)), List.of()))))
+                .toList();
+        run(questions, false, (question, replies) -> stored.put(question.slot(), replies.getFirst()));
+        return stored;
+    }
+
+    /**
+     * Runs transactions.
+     *
+     * @param failed hears of each key that is not as it should be afterwards
+     */
+    void apply(List<Transaction> transactions, Consumer<Key> failed) {
+        run(transactions, true, (transaction, replies) -> {
+            if (transaction.isSingle()) {
+                return;
+            }
+            List<Write> framed = transaction.withFrame();
+            List<NodeReply> results = replies.getLast().items();
+            for (int i = 0; i < results.size(); i++) {
+                Write write = framed.get(i + 1);
+                if (write.keys().isEmpty()) {
+                    requireWritten(transaction, write.command(), results.get(i));
+                } else if (results.get(i) instanceof NodeReply.Error || write.hasMissedItsKey(results.get(i))) {
+                    write.keys().forEach(failed);
+                }
+            }
+        });
+    }
+
+    /**
+     * Writes values without a transaction.
+     *
+     * @param keys each with commands that can be repeated, all in the same database
+     */
+    void write(List<Transaction> keys) {
+        run(keys, false, (key, replies) -> {});
+    }
+
+    private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
+        if (reply instanceof NodeReply.Error error) {
+            boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
+            if (!isUnknown || !PortableValue.isOfModule(command.word(3))) {
+                throw MigrationException.answered(masterOf(part), command.name(), error);
+            }
+            risks.require(Kind.MODULES, side.name(), KeyName.of(command.word(1)));
+        }
+    }
+
+    private NodeAddress masterOf(Transaction part) {
+        return layout.masterOf(part.slot()).orElseThrow().address();
+    }
+
+    /** Repeats what the target has refused for the moment, as long as no master has changed. */
+    private void run(List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
+        long began = Pace.millis();
+        List<Transaction> left = parts;
+        while (!left.isEmpty()) {
+            Map<Transaction, MigrationException> refused = once(left, isAtomic, done);
+            left = left.stream().filter(refused::containsKey).toList();
+            if (!left.isEmpty()) {
+                MigrationException why = Objects.requireNonNull(refused.get(left.getFirst()));
+                if (progress.isStopping() || progress.isHurried() && Pace.millis() - began > RETRY_MILLIS) {
+                    throw why;
+                }
+                boolean isLong = Pace.millis() - began > TIMEOUT_MILLIS;
+                progress.waitsFor(isLong ? Optional.of(why.notice()) : Optional.empty());
+                Pace.sleep(isLong ? SLOW_RETRY_MILLIS : RETRY_MILLIS);
+                requireSameMasters();
+            }
+        }
+    }
+
+    private Map<Transaction, MigrationException> once(
+            List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
+        int database = isAtomic ? 0 : parts.getFirst().writes().getFirst().database();
+        Map<NodeAddress, List<Transaction>> byMaster = parts.stream().collect(Collectors.groupingBy(this::masterOf));
+        Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
+        byMaster.forEach((master, own) -> commands.put(master, Links.in(database, commands(own, isAtomic))));
+        Map<Transaction, MigrationException> refused = new IdentityHashMap<>();
+        links.exchange(commands).forEach((master, framed) -> {
+            List<NodeReply> replies = Links.within(master, database, framed);
+            int at = 0;
+            for (Transaction part : Objects.requireNonNull(byMaster.get(master))) {
+                List<Write> writes = isAtomic ? part.withFrame() : part.writes();
+                List<NodeReply> own = replies.subList(at, at + writes.size());
+                at += writes.size();
+                refusal(part, writes, own, isAtomic && !part.isSingle())
+                        .ifPresentOrElse(why -> refused.put(part, why), () -> {
+                            part.writes().forEach(write -> confirmed.accept(write.command()));
+                            done.accept(part, own);
+                        });
+            }
+        });
+        return refused;
+    }
+
+    private List<NodeCommand> commands(List<Transaction> parts, boolean isAtomic) {
+        List<NodeCommand> commands = new ArrayList<>();
+        long bytes = 0;
+        for (Transaction part : parts) {
+            for (Write write : isAtomic ? part.withFrame() : part.writes()) {
+                NodeCommand command = write.command();
+                for (int i = 1; i < command.size(); i++) {
+                    requireRoom(command.word(1), command.word(i).length);
+                    bytes += command.word(i).length;
+                }
+                commands.add(command);
+            }
+        }
+        progress.wrote(bytes);
+        return commands;
+    }
+
+    /** Why the part must be sent again; empty if it was run. */
+    private Optional<MigrationException> refusal(
+            Transaction part, List<Write> writes, List<NodeReply> replies, boolean isAtomic) {
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i) instanceof NodeReply.Error error) {
+                Write write = writes.get(i);
+                NodeReply.Error cause = new NodeReply.Error(error.message().replace(ABORTED, ""));
+                MigrationException why = MigrationException.answered(
+                        masterOf(part), write.command().name(), cause);
+                if (why.isTransient() && (!isAtomic || i > 0)) {
+                    return Optional.of(why);
+                } else if (isAtomic
+                        && why.notice().kind() == Kind.REFUSED
+                        && !write.keys().isEmpty()) {
+                    throw new UnknownCommandException(write.command().name());
+                } else if (isAtomic) {
+                    throw why;
+                }
+                requireWritten(part, write.command(), error);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Hands over the keys of the slots in portions, without those that the source cannot have. */
+    void scan(SlotSet slots, Values values, Consumer<List<Key>> portion) {
+        for (Layout.Master master : layout.masters()) {
+            if (!master.slots().and(slots).isEmpty()) {
+                links.scan(master.address(), all -> {
+                    List<Key> keys = all.stream()
+                            .filter(key -> slots.contains(key.slot()) && values.isInSource(key))
+                            .toList();
+                    portion.accept(values.keepsModules() ? withoutModules(keys) : keys);
+                });
+            }
+        }
+    }
+
+    private List<Key> withoutModules(List<Key> keys) {
+        Map<Key, NodeReply> types = links.about(layout, keys, key -> NodeCommand.of("TYPE", key));
+        return keys.stream()
+                .filter(key -> types.getOrDefault(key, new NodeReply.Nil())
+                        .text()
+                        .filter(OWN_TYPES::contains)
+                        .isPresent())
+                .toList();
+    }
+
+    long count(SlotSet slots, Values values) {
+        AtomicLong count = new AtomicLong();
+        scan(slots, values, keys -> count.addAndGet(keys.size()));
+        return count.get();
+    }
+
+    /** @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that */
+    void watchMemory() {
+        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace", "errorstats")))
+                .forEach((master, replies) -> {
+                    InfoReply info = InfoReply.of(replies.getFirst());
+                    expiring = expiring.or(expiring(info));
+                    long denied = info.part("errorstat_NOPERM", "count").orElse(0);
+                    if (denied > Objects.requireNonNullElse(deniedCommands.put(master, denied), denied)) {
+                        deniedMillis = OptionalLong.of(Pace.millis());
+                    }
+                    long now = info.number("evicted_keys").orElse(0);
+                    if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
+                        risks.require(Kind.EVICTED, master.hostAndPort());
+                    }
+                });
+    }
+
+    private static Expiring expiring(InfoReply info) {
+        if (Inspection.expiringHashes(info)
+                        + info.number("expired_subkeys").orElse(0)
+                        + info.number("expired_fields").orElse(0)
+                > 0) {
+            return Expiring.FIELDS;
+        }
+        return info.hasVolatileKeys() || info.number("expired_keys").orElse(0) > 0 ? Expiring.KEYS : Expiring.NOTHING;
+    }
+
+    /** As of the last {@link #watchMemory}. */
+    Expiring expiring() {
+        return expiring;
+    }
+
+    /** Whether {@link #watchMemory} has seen a master answer NOPERM in the last seconds. */
+    boolean isDenying() {
+        return deniedMillis.isPresent() && Pace.millis() - deniedMillis.getAsLong() < DENIED_MILLIS;
+    }
+
+    /** @param keys all in the same database */
+    void delete(List<Key> keys) {
+        write(keys.stream()
+                .map(key -> new Transaction(
+                        key.slot(), List.of(new Write(key.database(), NodeCommand.of("UNLINK", key), List.of()))))
+                .toList());
+    }
+
+    /** @param slots how many have a position key */
+    void deletePositions(int slots) {
+        delete(IntStream.range(0, slots).mapToObj(PositionKeys::of).toList());
+        if (positions(slots).stream().anyMatch(stored -> !stored.items().isEmpty())) {
+            throw new MigrationException(Kind.NO_EFFECT, side.name(), "UNLINK");
+        }
+    }
+
+    @Override
+    public void close() {
+        links.close();
+    }
+
+    /** The target does not know a command of the source in this form. Nothing of its transaction was run. */
+    static final class UnknownCommandException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** @param name of the command, which is the message */
+        UnknownCommandException(String name) {
+            super(name);
+        }
+    }
+}

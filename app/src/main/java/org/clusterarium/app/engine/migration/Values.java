@@ -1,0 +1,97 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
+import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice.Kind;
+
+/**
+ * Turns values of the source into commands that the target takes, and decides what it cannot store.
+ *
+ * @param isWayBack whether the applications have switched: the target then has keys that were left out on the way there
+ * @param accepted risks: what the target cannot store is left out
+ */
+record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBack) {
+    /** With fewer keys, a loss of half of them can be ordinary work. */
+    private static final int MANY_KEYS = 100;
+
+    /** Whether the source can have such a key. Other keys of the target are never deleted. */
+    boolean isInSource(Key key) {
+        return key.database() < from.databases();
+    }
+
+    /** Whether the target may have the only copy of values of modules. */
+    boolean keepsModules() {
+        return isWayBack && accepted.contains(Kind.MODULES);
+    }
+
+    boolean comparesFieldExpiry() {
+        return from.hasFieldExpiry() && to.hasFieldExpiry();
+    }
+
+    /**
+     * A master that restarts without its data would empty the only copy that is left.
+     *
+     * @param before keys of its slots in the target
+     */
+    void requireNoLoss(String master, long now, long before) {
+        if (2 * now < before && (now == 0 || before >= MANY_KEYS)) {
+            require(Kind.SOURCE_EMPTY, master, now, before);
+        }
+    }
+    /**
+     * Whether the database is migrated.
+     *
+     * @throws MigrationException if the target does not have it, and the user has not accepted that
+     */
+    boolean has(int database) {
+        if (database >= to.databases()) {
+            require(Kind.DATABASES, to.name(), Integer.toString(database));
+        }
+        return database < to.databases();
+    }
+
+    void require(Kind risk, Object... facts) {
+        if (!accepted.contains(risk.acceptedAs())) {
+            throw new MigrationException(risk, facts);
+        }
+    }
+
+    /** Whether the other side may lack this value. */
+    boolean mayLack(byte[] payload) {
+        return accepted.contains(Kind.MODULES) && PortableValue.isOfModule(payload);
+    }
+
+    /**
+     * The commands that replace the key.
+     *
+     * @param expireAtMillis Unix time; negative for none
+     */
+    List<NodeCommand> writing(Key key, byte[] dumped, long expireAtMillis) {
+        if (PortableValue.isArray(dumped) && !to.formats().hasArrays()) {
+            throw new MigrationException(Kind.ARRAYS, to.name(), key.id().name());
+        }
+        PortableValue value;
+        try {
+            value = PortableValue.of(dumped, to.formats()::reads);
+        } catch (RdbFormatException unknown) {
+            throw new MigrationException(Kind.VALUE_NOT_READ, key.id().name(), String.valueOf(unknown.getMessage()));
+        }
+        List<NodeCommand> commands = new ArrayList<>(1);
+        commands.add(NodeCommand.of("RESTORE", key, Math.max(0, expireAtMillis), value.payload(), "REPLACE", "ABSTTL"));
+        if (to.hasFieldExpiry()) {
+            value.expiries()
+                    .forEach(expiry -> commands.add(
+                            NodeCommand.of("HPEXPIREAT", key, expiry.atMillis(), "FIELDS", 1, expiry.field())));
+        } else if (!value.expiries().isEmpty()) {
+            require(Kind.FIELD_EXPIRY, to.name());
+        }
+        return commands;
+    }
+}

@@ -1,0 +1,135 @@
+package org.clusterarium.app.engine.monitor.fleet;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.Fleet;
+import org.clusterarium.model.health.RecordedDay;
+import org.clusterarium.model.watch.Deployment;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Judges all deployments again and again, on one thread, whether a view shows them or not. The sessions poll the servers; this class reads their
+ * timelines, and asks for a close look at the servers from time to time.
+ */
+public final class FleetWatch implements Fleet, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FleetWatch.class);
+    private static final Duration PACE = Duration.ofMillis(250);
+
+    private final Function<String, Allowance> allowances;
+    private final List<Consumer<DeploymentStatus>> listeners = new CopyOnWriteArrayList<>();
+    private final Thread thread;
+    private volatile Map<Deployment, WatchedDeployment> watched = Map.of();
+    private volatile boolean isClosed;
+
+    /** @param allowances what the user has decided about a deployment, by its name; must not block */
+    public FleetWatch(Function<String, Allowance> allowances) {
+        this.allowances = allowances;
+        thread = Thread.ofVirtual().name("fleet").start(this::run);
+    }
+
+    /** Watches these deployments from now on, and no others. Recordings have no present and are left out. */
+    public synchronized void watch(Collection<? extends Deployment> all) {
+        Map<Deployment, WatchedDeployment> next = new LinkedHashMap<>();
+        for (Deployment one : all) {
+            if (one.kind() != DeploymentKind.RECORDING) {
+                WatchedDeployment known = watched.get(one);
+                next.put(one, known == null ? new WatchedDeployment(one) : known);
+            }
+        }
+        watched = next;
+    }
+
+    /** Who is told each time a deployment was judged, on the thread of this class; must not block for long. */
+    public void onStatus(Consumer<DeploymentStatus> listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public List<DeploymentStatus> now() {
+        return watched.values().stream()
+                .map(WatchedDeployment::status)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Override
+    public Map<String, RecordedDay> recorded() {
+        Map<String, RecordedDay> all = new HashMap<>();
+        watched.values().forEach(one -> one.recorded().ifPresent(day -> all.put(one.name(), day)));
+        return all;
+    }
+
+    private void run() {
+        HeapTrimmer heap = new HeapTrimmer();
+        while (!isClosed) {
+            watched.values().forEach(this::look);
+            heap.consider();
+            try {
+                Thread.sleep(PACE);
+            } catch (InterruptedException e) {
+                isClosed = true;
+            }
+        }
+    }
+
+    /** One deployment that cannot be judged must not hide the others. */
+    private void look(WatchedDeployment one) {
+        try {
+            one.look(allowances).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
+        } catch (RuntimeException e) {
+            LOG.warn("{} could not be judged", one.name(), e);
+        }
+    }
+
+    /** Ends the judging. The deployments stay open: they belong to others. */
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+        try {
+            thread.join(Duration.ofSeconds(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Keeps a process small that runs for days. The serial collector of JDK 25 lets the old generation grow towards the largest heap before it collects there. With
+     * eight deployments, 360 MB were in use after a quarter of an hour, and 67 MB of them were alive.
+     */
+    static final class HeapTrimmer {
+        private static final long MIN_GROWTH_BYTES = 32 << 20;
+        /** A collection stops the window for a moment. */
+        private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+        private long aliveBytes;
+        private long trimmedNanos = System.nanoTime();
+
+        /** Collects all garbage if the heap has grown by half since the last time. */
+        void consider() {
+            if (System.nanoTime() - trimmedNanos >= PAUSE_NANOS
+                    && usedBytes() - aliveBytes >= Math.max(MIN_GROWTH_BYTES, aliveBytes / 2)) {
+                System.gc();
+                aliveBytes = usedBytes();
+                trimmedNanos = System.nanoTime();
+            }
+        }
+
+        private static long usedBytes() {
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+    }
+}

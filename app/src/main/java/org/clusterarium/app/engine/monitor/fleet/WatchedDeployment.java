@@ -1,0 +1,195 @@
+package org.clusterarium.app.engine.monitor.fleet;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.health.DayLog;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.Diagnosis;
+import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.RecordedDay;
+import org.clusterarium.model.health.StatusLog;
+import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.incident.IncidentTracker;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.watch.Deployment;
+import org.slf4j.LoggerFactory;
+
+/** One deployment with its judge. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may ask for the status. */
+final class WatchedDeployment {
+    /** So often figures are judged again while nothing else has changed, in microseconds. */
+    private static final long FIGURES_MICROS = 5_000_000;
+    /** So long a connection without any known server counts as connecting, though one of its addresses fails. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final long openedNanos = System.nanoTime();
+    private final Deployment deployment;
+    private final Monitor monitor;
+    private final StatusLog log = new StatusLog();
+    private final IncidentTracker tracker = new IncidentTracker();
+    private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
+    private final CompletableFuture<RecordedDay> lastNight;
+    private Optional<ClusterObservation> servers = Optional.empty();
+    private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
+    private long judgedMicros;
+    private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
+    private boolean isOperating;
+    private volatile Optional<DeploymentStatus> status = Optional.empty();
+
+    WatchedDeployment(Deployment deployment) {
+        this.deployment = deployment;
+        monitor = new Monitor(deployment, Thread::startVirtualThread);
+        lastNight = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
+    }
+
+    /** What the history had at the start; empty until it is read. */
+    Optional<RecordedDay> recorded() {
+        return Optional.ofNullable(lastNight.getNow(null));
+    }
+
+    String name() {
+        return deployment.name();
+    }
+
+    /** Empty before anything was seen. */
+    Optional<DeploymentStatus> status() {
+        return status;
+    }
+
+    /** Judges the newest snapshot if that is due; empty if it is not. */
+    Optional<DeploymentStatus> look(Function<String, Allowance> allowances) {
+        DeploymentSnapshot now = deployment.timeline().snapshotAt(deployment.nowMicros());
+        if (now == DeploymentSnapshot.EMPTY) {
+            return Optional.empty();
+        }
+        long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
+        boolean hasNews = false;
+        Optional<OperationState> underWay = underWay();
+        if (isOperating != underWay.isPresent()) {
+            isOperating = underWay.isPresent();
+            monitor.forgetSurvey();
+            hasNews = true;
+        }
+        HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
+        hasNews |= monitor.pulse(micros - pulsedMicros, now, state, false);
+        pulsedMicros = micros;
+        if (isFirstLook(now)) {
+            // without the settings of the servers, the first answer would often be wrong
+            tracked = now;
+            return Optional.empty();
+        }
+        hasNews |= takeRecorded(now);
+        Allowance allowance = allowances.apply(deployment.name());
+        hasNews |= status.filter(before -> !before.standing().allowance().equals(allowance))
+                .isPresent();
+        if (!hasNews && now == tracked) {
+            return Optional.empty();
+        }
+        status.ifPresent(before -> trackBefore(now, before.standing().health()));
+        if (!hasNews && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(judged, now)) {
+            return status.flatMap(before -> track(now, before));
+        }
+        judged = now;
+        judgedMicros = micros;
+        Diagnosis made = monitor.judge().diagnose(now, deployment, true, Map.of());
+        HealthVerdict standing = HealthJudge.stand(made, now, underWay, allowance);
+        tracked = now;
+        tracker.note(now, standing.health());
+        servers = made.observation();
+        status = Optional.of(log.note(name(), now, servers, standing, tracker.incidents()));
+        return status;
+    }
+
+    /** The tracker needs every poll, also those between two looks. */
+    private void trackBefore(DeploymentSnapshot now, Health health) {
+        if (now.timeMicros() > tracked.timeMicros()) {
+            deployment
+                    .timeline()
+                    .snapshots(tracked.timeMicros() + 1, now.timeMicros())
+                    .forEach(missed -> tracker.note(missed, health));
+        }
+    }
+
+    /** Notes a poll that leaves the state as it is. Empty if the incidents stay the same, too. */
+    private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
+        tracked = now;
+        tracker.note(now, before.standing().health());
+        if (tracker.incidents().equals(before.incidents())) {
+            return Optional.empty();
+        }
+        status = Optional.of(log.note(name(), now, servers, before.standing(), tracker.incidents()));
+        return status;
+    }
+
+    /** Reads the history at first, and after the computer has slept: a collector may have watched meanwhile. It does so on another thread. Returns whether that has ended since the last call. */
+    private boolean takeRecorded(DeploymentSnapshot now) {
+        if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
+            reading = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
+        }
+        Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone).map(CompletableFuture::join);
+        read.ifPresent(recorded -> {
+            reading = Optional.empty();
+            log.remember(recorded);
+        });
+        return read.isPresent();
+    }
+
+    private interface Question {
+        RecordedDay ask(History history) throws IOException;
+    }
+
+    /** A history that cannot be read counts as empty: the page that shows it says why. */
+    private CompletableFuture<RecordedDay> read(Question question) {
+        Optional<History> history = deployment.history();
+        if (history.isEmpty()) {
+            return CompletableFuture.completedFuture(RecordedDay.NONE);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return question.ask(history.get());
+                    } catch (IOException | RuntimeException e) {
+                        LoggerFactory.getLogger(WatchedDeployment.class)
+                                .debug("The history of {} was not read", name(), e);
+                        return RecordedDay.NONE;
+                    }
+                },
+                // SQLite would keep the carrier of a virtual thread, and so hold up the polls
+                Thread.ofPlatform().daemon().name("history-reader")::start);
+    }
+
+    /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */
+    private boolean isFirstLook(DeploymentSnapshot now) {
+        if (now.nodes().isEmpty()) {
+            return status.isEmpty()
+                    && deployment
+                            .remote()
+                            .filter(remote ->
+                                    remote.troubles().isEmpty() || System.nanoTime() - openedNanos < SEARCH_NANOS)
+                            .isPresent();
+        }
+        return !monitor.hasSeenServers() && monitor.isSurveying() && Monitor.isAnswering(now);
+    }
+
+    private Optional<OperationState> underWay() {
+        return deployment
+                .operations()
+                .flatMap(Operations::current)
+                .map(OperationProgress::state)
+                .filter(OperationState::isUnderWay);
+    }
+}

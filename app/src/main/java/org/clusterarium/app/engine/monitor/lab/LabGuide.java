@@ -1,0 +1,108 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+
+/**
+ * Where the nodes of a lab are: where they say.
+ *
+ * @param sentinelProcesses at the moment of asking; may be left out if each host has an IP address of its own
+ * @param folder ends with the lab
+ * @param look polls now
+ * @param watching what its Sentinels say; nothing in a cluster
+ * @param shown the latest snapshot. Outside a cluster only that tells members from servers that have joined nothing
+ */
+record LabGuide(
+        Lab lab,
+        Supplier<List<LabNode>> sentinelProcesses,
+        Path folder,
+        Runnable look,
+        Supplier<SentinelReports> watching,
+        Supplier<DeploymentSnapshot> shown)
+        implements SessionAccess.Guide {
+    @Override
+    public SentinelReports sentinels() {
+        return watching.get();
+    }
+
+    @Override
+    public List<NodeAddress> nodes() {
+        ClusterTopology members = shown.get().topology();
+        return lab.nodes().stream()
+                .filter(node -> node.state() == ProcessState.RUNNING)
+                .filter(node ->
+                        members.has(Capability.BUS) || members.node(node.id()).isPresent())
+                .map(LabNode::address)
+                .toList();
+    }
+
+    @Override
+    public AddressMap routes() {
+        return AddressMap.EMPTY;
+    }
+
+    @Override
+    public void reachedAt(AddressMap.Entry way) {
+        throw new IllegalStateException("The nodes of a lab are where they say: " + way);
+    }
+
+    @Override
+    public Map<NodeId, String> hosts() {
+        Map<NodeId, String> hosts = new LinkedHashMap<>();
+        lab.nodes().forEach(node -> hosts.put(node.id(), node.host().name()));
+        sentinelProcesses
+                .get()
+                .forEach(
+                        one -> hosts.put(AddressId.of(one.address()), one.host().name()));
+        return hosts;
+    }
+
+    @Override
+    public String hostOf(NodeAddress address) {
+        return LabNode.hostAt(lab.nodes(), address);
+    }
+
+    @Override
+    public Optional<Path> ownFolder() {
+        return Optional.of(folder);
+    }
+
+    @Override
+    public void refresh() {
+        look.run();
+    }
+
+    /** A node that a plan has removed and stopped must not come back with the next boot of its host. */
+    @Override
+    public void stopped(OperationState operation) {
+        if (operation.phase() != OperationState.OperationPhase.DONE) {
+            return;
+        }
+        Plan plan = operation.operation().plan();
+        plan.leavingSentinels().forEach(lab::removeNode);
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.Shutdown shutdown) {
+                plan.node(shutdown.node()).ifPresent(node -> lab.removeNode(node.address()));
+            }
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.connect.GatewayOptions;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.RecentCommands;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.key.KeyWork;
+import org.clusterarium.app.engine.monitor.poll.ClusterSession;
+import org.clusterarium.app.engine.monitor.poll.PollPlan;
+import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.monitor.poll.SentinelWatch;
+import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.app.engine.monitor.poll.SessionConsole;
+import org.clusterarium.app.engine.monitor.poll.SessionWork;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.observe.LabMembers;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.ReplicationAssembler;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.watch.KeyFollower;
+import org.clusterarium.simulator.lab.EmbeddedLab;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.simulator.workload.Disturbances;
+import org.clusterarium.simulator.workload.ProbeOptions;
+import org.clusterarium.simulator.workload.ProbeWorkload;
+import org.clusterarium.simulator.workload.WriteCheck;
+
+/**
+ * An embedded lab that is being watched: its nodes, the same gateway and poller that a remote cluster would get, and the probe workload.
+ * Acknowledged writes are checked by themselves whenever the lab is whole again after a fault.
+ */
+public final class LabSession implements AutoCloseable {
+    /** A lab whose masters take no writes is shown nevertheless. */
+    private static final int FIRST_WRITE_SECONDS = 5;
+
+    private final EmbeddedLab lab;
+    private final ProbeWorkload probe;
+    private final ClusterSession cluster;
+    private final Optional<SessionWork> work;
+    private final Optional<SentinelWatch> watch;
+    private final ReplicationAssembler replication = new ReplicationAssembler();
+    private final LabMembers members = new LabMembers();
+    private final Disturbances disturbances = new Disturbances();
+    private final Quiet quiet;
+
+    private LabSession(String name, EmbeddedLab lab, LabOptions options, Optional<SessionWork.Maker> worker) {
+        this.lab = lab;
+        List<NodeAddress> sentinels =
+                lab.sentinels().stream().map(LabNode::address).toList();
+        ProbeOptions writes =
+                ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN, options.password());
+        SecretSupplier secrets = node -> options.password().map(text -> NodeSecret.of("", text.toCharArray()));
+        this.probe = sentinels.isEmpty()
+                ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
+                : ProbeWorkload.start(sentinels, options.masterNames(), writes, lab::nowMicros);
+        RecentCommands log = new RecentCommands(lab::nowMicros, "");
+        ServerGateway gateway =
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT)
+                        .through(new LabTunnel(lab))
+                        .withListener(log));
+        this.watch = sentinels.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SentinelWatch(
+                        new SentinelWatch.Sources(sentinels, Optional::empty),
+                        gateway,
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), lab::nowMicros),
+                        () -> AddressMap.EMPTY,
+                        lab::nowMicros,
+                        lab.timeline()::append,
+                        this::refresh));
+        this.cluster = new ClusterSession(
+                new ClusterSession.Identity(
+                        name, DeploymentKind.EMBEDDED_LAB, Optional.of(new Faults()), lab.timeline(), log),
+                gateway.forPolling(),
+                new PollPlan(
+                        lab::seeds,
+                        PollRhythm.LAB,
+                        (id, announced) -> announced,
+                        reachable -> reachable,
+                        answers -> NodeObservation.inGroups(
+                                replication.look(members.of(answers), lab.removed()), watched())),
+                lab::nowMicros,
+                this::surroundings);
+        cluster.watchedBy(this::watched);
+        cluster.offer(new SessionConsole(gateway));
+        quiet = new Quiet(lab.nowMicros());
+        lab.timeline().setOnTurn(this::happened);
+        cluster.onTouch(this::touched);
+        this.work = worker.map(maker -> maker.on(new SessionAccess(
+                gateway,
+                secrets,
+                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched, cluster::latest),
+                lab::nowMicros)));
+        work.ifPresent(cluster::offer);
+        cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
+        KeyFollower follower = new KeyFollower(lab.timeline(), lab::nowMicros, gateway, gateway.onFollowedKey());
+        cluster.offer(follower);
+        WriteCheck check = new WriteCheck(probe::verify);
+        cluster.onSnapshot(snapshot -> {
+            check.consider(snapshot, cluster.timeline());
+            follower.look();
+            rest(quiet.isAt(lab.nowMicros()));
+        });
+    }
+
+    private void touched(boolean isUntouched) {
+        quiet.untouched(isUntouched);
+        if (!isUntouched) {
+            rest(false);
+        }
+    }
+
+    private void happened() {
+        quiet.event(lab.nowMicros());
+        rest(false);
+        refresh();
+    }
+
+    private void rest(boolean isResting) {
+        probe.rest(isResting);
+        cluster.rest(isResting);
+    }
+
+    private void refresh() {
+        cluster.refresh();
+    }
+
+    /**
+     * Starts a lab and begins to watch it; returns when every node says {@code cluster_state:ok} and the first write was taken.
+     *
+     * @param name shown in the deployment picker
+     * @throws LabStartException with the reason and a way out; nothing is left behind then
+     */
+    public static LabSession start(String name, LabOptions options) throws LabStartException {
+        return start(name, options, Optional.empty());
+    }
+
+    /**
+     * Starts a lab on which operations can run.
+     *
+     * @param worker makes the work, which the session ends
+     */
+    public static LabSession start(String name, LabOptions options, Optional<SessionWork.Maker> worker)
+            throws LabStartException {
+        LabSession session = new LabSession(name, EmbeddedLab.start(options), options, worker);
+        session.watch.ifPresent(SentinelWatch::start);
+        session.cluster.start();
+        if (options.isFormed()) {
+            // a user who breaks something right away wants to see how long writes are down
+            session.probe
+                    .firstWrite()
+                    .toCompletableFuture()
+                    .copy()
+                    .completeOnTimeout(null, FIRST_WRITE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
+        return session;
+    }
+
+    private SentinelReports watched() {
+        SentinelReports told = watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+        List<String> removed =
+                lab.removed().stream().map(NodeAddress::hostAndPort).toList();
+        return new SentinelReports(
+                told.all().stream()
+                        .filter(one -> !removed.contains(one.address().hostAndPort()))
+                        .toList(),
+                told.trials());
+    }
+
+    /** The deployment to show. */
+    public ClusterSession cluster() {
+        return cluster;
+    }
+
+    /** Client addresses of all nodes, in the order of host and port. */
+    public List<NodeAddress> addresses() {
+        return lab.seeds();
+    }
+
+    /** Injects a fault and polls at once when it is in force; as {@link org.clusterarium.model.deployment.Lab#inject}. */
+    public CompletionStage<Void> inject(Fault fault) {
+        happened();
+        CompletionStage<Void> done = lab.inject(fault);
+        done.whenComplete((nothing, failure) -> refresh());
+        return done;
+    }
+
+    /** Ends watching, writing and the nodes, in this order. Ports are free and files gone when it returns. */
+    @Override
+    public void close() {
+        work.ifPresent(SessionWork::close);
+        watch.ifPresent(SentinelWatch::close);
+        cluster.close();
+        probe.close();
+        lab.close();
+    }
+
+    private Surroundings surroundings() {
+        if (disturbances.areNew(lab.timeline())) {
+            probe.forgetCheck();
+        }
+        return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
+    }
+
+    /** The port of the lab. Each fault causes a poll at once. */
+    private final class Faults implements Lab {
+        @Override
+        public CompletionStage<Void> inject(Fault fault) {
+            return LabSession.this.inject(fault);
+        }
+
+        @Override
+        public List<LabNode> nodes() {
+            return lab.nodes();
+        }
+
+        @Override
+        public CompletionStage<NodeAddress> startNode(String host) {
+            return lab.startNode(host);
+        }
+
+        @Override
+        public CompletionStage<NodeAddress> startSentinel(String host) {
+            return lab.startSentinel(host);
+        }
+
+        @Override
+        public CompletionStage<Void> removeNode(NodeAddress node) {
+            return lab.removeNode(node).thenRun(LabSession.this::refresh);
+        }
+
+        @Override
+        public void closeBorder() {
+            lab.closeBorder();
+        }
+
+        @Override
+        public Reach reach(NodeAddress server) {
+            return lab.reach(server);
+        }
+    }
+
+    /**
+     * Whether a lab may be asked and written to less often: the window was not touched for a while, and nothing has happened in the lab. Pure: time is
+     * an argument, in microseconds of the lab's clock. Any thread.
+     */
+    static final class Quiet {
+        static final long AFTER_MICROS = 60_000_000;
+
+        private volatile boolean isUntouched;
+        private volatile long eventMicros;
+
+        Quiet(long startMicros) {
+            eventMicros = startMicros;
+        }
+
+        void untouched(boolean isSo) {
+            isUntouched = isSo;
+        }
+
+        void event(long nowMicros) {
+            eventMicros = nowMicros;
+        }
+
+        boolean isAt(long nowMicros) {
+            return isUntouched && nowMicros - eventMicros >= AFTER_MICROS;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualRun;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A second run of a simulation, without observers. It stays at the moment that is looked at, so that another future can turn off from there at once instead of
+ * after simulating the whole past again. Any thread may call it.
+ */
+final class StandbyRun implements AutoCloseable {
+    /** Simulated at a time: a caller that wants the run waits for one such step at most. */
+    static final long STEP_MICROS = 100_000;
+    /** How far behind it may stay. A cluster of a hundred nodes makes up for that in some hundredths of a second. */
+    private static final long BEHIND_MICROS = 500_000;
+
+    private static final long NOWHERE = Long.MIN_VALUE / 2;
+
+    private final Supplier<CompletionStage<Scenario>> scenario;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
+            .daemon()
+            .name("standby-run")
+            .priority(Thread.MIN_PRIORITY)
+            .factory());
+    private final AtomicBoolean follows = new AtomicBoolean();
+    private volatile long reachedMicros = NOWHERE;
+    private volatile boolean closed;
+    private @Nullable VirtualRun run;
+
+    /** @param scenario all that has happened in the simulation until the moment of the call */
+    StandbyRun(Supplier<CompletionStage<Scenario>> scenario) {
+        this.scenario = scenario;
+    }
+
+    /**
+     * Follows to a moment in the background. Returns at once.
+     *
+     * @param elapsedMicros since the beginning of the simulation, not later than its present
+     */
+    void stayAt(long elapsedMicros) {
+        boolean isElsewhere = reachedMicros > elapsedMicros || reachedMicros < elapsedMicros - BEHIND_MICROS;
+        if (isElsewhere && !closed && follows.compareAndSet(false, true)) {
+            // a simulation that has ended needs no caller
+            scenario.get()
+                    .thenAcceptAsync(past -> follow(past, elapsedMicros), thread)
+                    .whenComplete((done, failure) -> {
+                        follows.set(false);
+                        if (failure != null) {
+                            giveUp(failure);
+                        }
+                    });
+        }
+    }
+
+    private void follow(Scenario past, long until) {
+        comeFrom(past, until);
+        boolean isOnTheWay = true;
+        while (isOnTheWay && !closed) {
+            isOnTheWay = step(until);
+        }
+    }
+
+    /** Where there is no memory for a second run, there will be none with the next frame: other futures begin later then. */
+    private synchronized void giveUp(Throwable failure) {
+        LoggerFactory.getLogger(StandbyRun.class).debug("No run is kept ready", failure);
+        close();
+        run = null;
+    }
+
+    private synchronized void comeFrom(Scenario past, long until) {
+        VirtualRun there = run;
+        if (there == null || there.elapsedMicros() > until || !there.continueAs(past)) {
+            run = null;
+            there = VirtualRun.of(past);
+            there.form();
+            run = there;
+            reachedMicros = there.elapsedMicros();
+        }
+    }
+
+    private synchronized boolean step(long until) {
+        VirtualRun there = run;
+        if (there == null || there.elapsedMicros() >= until) {
+            return false;
+        }
+        there.runFor(Math.min(STEP_MICROS, until - there.elapsedMicros()));
+        reachedMicros = there.elapsedMicros();
+        return true;
+    }
+
+    /** How old the run is; far below 0 while there is none. */
+    long reachedMicros() {
+        return reachedMicros;
+    }
+
+    /**
+     * Gives the run away, if it can become that future.
+     *
+     * @param atMicros after the beginning of the simulation, where the future turns off
+     */
+    synchronized Optional<VirtualRun> take(Scenario future, long atMicros) {
+        VirtualRun there = run;
+        if (there == null || there.elapsedMicros() > atMicros || !there.continueAs(future)) {
+            return Optional.empty();
+        }
+        run = null;
+        reachedMicros = NOWHERE;
+        return Optional.of(there);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.shutdown();
+    }
+}

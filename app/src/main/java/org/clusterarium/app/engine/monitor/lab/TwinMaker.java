@@ -1,0 +1,90 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.clusterarium.model.check.ReplicaSettingCheck;
+import org.clusterarium.model.deployment.CommandLog;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.simulator.twin.ReplicationTwin;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.Twin;
+
+/** Copies a cluster, or masters with replicas and their Sentinels, into a scenario: nodes, settings, writes per second, and how long messages travel. */
+public final class TwinMaker {
+    private static final int FEWEST_WRITES = 100;
+    private static final int MAX_WRITES = 100_000;
+    private static final int FEWEST_SAMPLES = 10;
+    private static final long LONGEST_MICROS = 1_000_000;
+
+    private TwinMaker() {}
+
+    /**
+     * The scenario in which nothing happens to the copy.
+     *
+     * @param configuration of each node, as far as it told it
+     * @param roundTripsMicros measured answers of its nodes to small questions
+     * @throws IllegalArgumentException saying what cannot be simulated, and why
+     */
+    public static Scenario of(
+            DeploymentSnapshot shown, Map<NodeId, Map<String, String>> configuration, LongStream roundTripsMicros) {
+        return Scenario.of(stage(shown, configuration), 1)
+                .withNetwork(network(roundTripsMicros))
+                .withWrites(writes(shown));
+    }
+
+    private static Scenario.Stage stage(DeploymentSnapshot shown, Map<NodeId, Map<String, String>> configuration) {
+        if (!shown.topology().has(Capability.SLOTS)) {
+            return new Scenario.Replicated(ReplicationTwin.of(shown, configuration));
+        }
+        // they are the same everywhere in a cluster, or the doctor complains
+        Map<String, String> settings = configuration.values().stream()
+                .filter(values -> !values.isEmpty())
+                .findFirst()
+                .orElse(Map.of());
+        // a simulated node has no use for the large buffers of a real one
+        Map<String, String> copied = new HashMap<>(settings);
+        ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
+        return new Scenario.Copied(Twin.of(shown, copied));
+    }
+
+    /** Answers of the commands that keep the picture up to date. */
+    public static LongStream roundTrips(CommandLog log) {
+        return log.latest(true).stream()
+                .filter(CommandLog.Entry::watching)
+                .flatMap(entry -> entry.outcome().stream())
+                .mapToLong(CommandLog.Outcome::durationMicros);
+    }
+
+    /**
+     * Half of a round trip is one way. The quicker half of them says most of the network: in the others a server or we were busy. Without enough of them it is taken
+     * for a quiet data centre.
+     */
+    private static Fault.Weather network(LongStream roundTripsMicros) {
+        List<Long> sorted = roundTripsMicros.sorted().boxed().toList();
+        if (sorted.size() < FEWEST_SAMPLES) {
+            return Fault.Weather.QUIET;
+        }
+        long least = Math.clamp(sorted.get(sorted.size() / 20) / 2, 1, LONGEST_MICROS);
+        long most = Math.clamp(sorted.get(sorted.size() / 2) / 2, least, LONGEST_MICROS);
+        return new Fault.Weather(least, most, 0);
+    }
+
+    /** All commands of the masters are taken for writes: servers do not count them apart. */
+    private static int writes(DeploymentSnapshot shown) {
+        double commands = shown.topology().masters().stream()
+                .map(ClusterNode::id)
+                .map(shown.nodes()::get)
+                .filter(java.util.Objects::nonNull)
+                .mapToDouble(NodeStatus::opsPerSecond)
+                .filter(known -> !Double.isNaN(known))
+                .sum();
+        return (int) Math.clamp(Math.round(commands), FEWEST_WRITES, MAX_WRITES);
+    }
+}

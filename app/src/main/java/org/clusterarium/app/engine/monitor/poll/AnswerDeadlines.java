@@ -1,0 +1,61 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Finds nodes that hang, long before their connection times out. A slow link or a busy desktop must not look like that. Times are arguments, in microseconds.
+ * Thread-safe.
+ */
+final class AnswerDeadlines {
+    /** An answer is overdue so long after twice the node's usual time. */
+    private static final long GRACE_MICROS = 1_000_000;
+    /** A question that was asked so much later did not wait in the same queue of this program. */
+    private static final long LATER_MICROS = 500_000;
+
+    private final Map<NodeAddress, Long> open = new HashMap<>();
+    private final Map<NodeAddress, Long> usual = new HashMap<>();
+    /** When the newest question was asked that got an answer. */
+    private long newestAnswered = Long.MIN_VALUE;
+
+    synchronized void asked(NodeAddress node, long nowMicros) {
+        open.put(node, nowMicros);
+    }
+
+    /** The question has ended, with or without an answer. */
+    synchronized void ended(NodeAddress node, boolean isAnswered, long nowMicros) {
+        Long asked = open.remove(node);
+        if (asked != null && isAnswered) {
+            newestAnswered = Math.max(newestAnswered, asked);
+            usual.merge(node, nowMicros - asked, (before, last) -> (before + last) / 2);
+        } else {
+            usual.remove(node);
+        }
+    }
+
+    /** Whether one of these nodes takes more than twice its usual time. */
+    synchronized boolean isAnyLate(Set<NodeAddress> answering, long nowMicros) {
+        return open.keySet().stream().anyMatch(node -> answering.contains(node) && delay(node, nowMicros) > 0);
+    }
+
+    /**
+     * The nodes whose answer is overdue, and when each was asked. If there are other nodes, one of them must have answered meanwhile: otherwise the way to
+     * all of them may be slow.
+     *
+     * @param answering the nodes that count as answering so far
+     */
+    synchronized Map<NodeAddress, Long> overdue(Set<NodeAddress> answering, long nowMicros) {
+        return open.entrySet().stream()
+                .filter(question ->
+                        answering.contains(question.getKey()) && delay(question.getKey(), nowMicros) >= GRACE_MICROS)
+                .filter(question -> answering.size() == 1 || newestAnswered >= question.getValue() + LATER_MICROS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private long delay(NodeAddress node, long nowMicros) {
+        return nowMicros - open.getOrDefault(node, nowMicros) - 2 * usual.getOrDefault(node, 0L);
+    }
+}

@@ -1,0 +1,307 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.monitor.survey.SlotRounds;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.CommandLog;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.SlotSample;
+import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.KeyFollower;
+import org.clusterarium.model.watch.NodeGauge;
+import org.clusterarium.model.watch.ServerConsole;
+import org.clusterarium.model.watch.SharedSurveys;
+import org.clusterarium.model.watch.SlotGauge;
+
+/** A cluster that is being watched: a gateway to its nodes, a poller, and the timeline that grows from them. */
+public final class ClusterSession implements Deployment, AutoCloseable {
+    /** How many snapshots are kept of a deployment that no view shows: the last minute of a failover, and no more than five minutes. The history has the rest. */
+    private static final int HIDDEN_SNAPSHOTS = 240;
+
+    private static final long HIDDEN_MICROS = 300_000_000;
+    private static final int HIDDEN_MESSAGES = 1_000;
+
+    private final Identity identity;
+    private final ClusterGateway gateway;
+    private final LongSupplier nowMicros;
+    private final RecordedTimeline timeline;
+    private final TopologyPoller poller;
+    private final SlotRounds slots;
+    private final NodePolls polls;
+    private final SharedSurveys surveys = new SharedSurveys();
+    private final NodeGauge vitals;
+    private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
+    private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
+    private volatile Optional<Operations> operations = Optional.empty();
+    private volatile Optional<KeyService> keys = Optional.empty();
+    private volatile Optional<ServerConsole> console = Optional.empty();
+    private volatile Optional<KeyFollower> follower = Optional.empty();
+    private volatile Consumer<DeploymentSnapshot> listener = snapshot -> {};
+    private volatile Consumer<Boolean> onTouch = isUntouched -> {};
+    private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
+    private volatile BooleanSupplier isHidden = () -> false;
+    private volatile Supplier<String> name;
+    private long coverageMicros;
+
+    /**
+     * What a deployment is apart from its nodes.
+     *
+     * @param lab the faults port, for labs only
+     * @param timeline grows with every poll; the tap of a lab writes into it too
+     * @param log of the gateway
+     */
+    public record Identity(
+            String name, DeploymentKind kind, Optional<Lab> lab, RecordedTimeline timeline, CommandLog log) {
+        /** Without a log of commands. */
+        public Identity(String name, DeploymentKind kind, Optional<Lab> lab, RecordedTimeline timeline) {
+            this(name, kind, lab, timeline, CommandLog.NONE);
+        }
+    }
+
+    /**
+     * @param gateway closed together with the session
+     * @param plan which nodes to ask, and how often
+     * @param nowMicros the deployment's clock, microseconds of Unix time
+     * @param surroundings what is known without asking, as of now; called once per poll
+     */
+    public ClusterSession(
+            Identity identity,
+            ClusterGateway gateway,
+            PollPlan plan,
+            LongSupplier nowMicros,
+            Supplier<Surroundings> surroundings) {
+        this.identity = identity;
+        this.name = identity::name;
+        this.timeline = identity.timeline();
+        this.gateway = gateway;
+        this.nowMicros = nowMicros;
+        this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
+        if (identity.kind() == DeploymentKind.REMOTE) {
+            // a lab knows which of its nodes are paused
+            poller.noticeHangs();
+        }
+        this.polls = new NodePolls(gateway, plan);
+        this.vitals = () -> polls.vitals(latest);
+        this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
+    }
+
+    /** The listener gets each further snapshot on the poller's thread, and must not block. */
+    public void onSnapshot(Consumer<DeploymentSnapshot> newListener) {
+        listener = newListener;
+    }
+
+    /** The listener gets each call of {@link #untouched}, and must not block. */
+    public void onTouch(Consumer<Boolean> newListener) {
+        onTouch = newListener;
+    }
+
+    /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
+    public void rest(boolean isResting) {
+        poller.rest(isResting);
+    }
+
+    /** While this says that no view shows the deployment, it is asked less, and its timeline keeps less. */
+    public void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+        poller.hideWhile(condition);
+    }
+
+    /** Adds the reports of the Sentinels to each further snapshot. */
+    public void watchedBy(Supplier<SentinelReports> reports) {
+        sentinels = reports;
+    }
+
+    /** A name that can change, as with the language of the window. */
+    public void callIt(Supplier<String> changing) {
+        name = changing;
+    }
+
+    /** Calls as soon as there is something to see: now, or on the poller's thread, where it must not block. */
+    public void onceSeen(Runnable shown) {
+        first.thenRun(shown);
+    }
+
+    /** What can be done on it from now on. */
+    public void offer(Operations work) {
+        operations = Optional.of(work);
+    }
+
+    /** The way to single keys from now on. */
+    public void offer(KeyService desk) {
+        keys = Optional.of(desk);
+    }
+
+    @Override
+    public Optional<KeyService> keys() {
+        return keys;
+    }
+
+    /** Lets a person follow a key through its nodes from now on. */
+    public void offer(KeyFollower newFollower) {
+        follower = Optional.of(newFollower);
+    }
+
+    @Override
+    public Optional<KeyFollower> follower() {
+        return follower;
+    }
+
+    /** Lets a person type commands for its servers from now on. */
+    public void offer(ServerConsole newConsole) {
+        console = Optional.of(newConsole);
+    }
+
+    @Override
+    public Optional<ServerConsole> console() {
+        return console;
+    }
+
+    @Override
+    public Optional<Operations> operations() {
+        return operations;
+    }
+
+    @Override
+    public Optional<SharedSurveys> surveys() {
+        return Optional.of(surveys);
+    }
+
+    /** Begins to poll. */
+    public void start() {
+        poller.start();
+    }
+
+    @Override
+    public String name() {
+        return name.get();
+    }
+
+    @Override
+    public DeploymentKind kind() {
+        return identity.kind();
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return gateway.mode();
+    }
+
+    @Override
+    public long nowMicros() {
+        return nowMicros.getAsLong();
+    }
+
+    @Override
+    public void untouched(boolean isUntouched) {
+        onTouch.accept(isUntouched);
+    }
+
+    @Override
+    public Timeline timeline() {
+        return timeline;
+    }
+
+    @Override
+    public Optional<Lab> lab() {
+        return identity.lab();
+    }
+
+    @Override
+    public Optional<SlotGauge> slotGauge() {
+        return Optional.of(slots);
+    }
+
+    @Override
+    public Optional<NodeGauge> nodeGauge() {
+        return Optional.of(vitals);
+    }
+
+    @Override
+    public CommandLog commandLog() {
+        return identity.log();
+    }
+
+    /** The newest snapshot, EMPTY before the first poll is over. */
+    public DeploymentSnapshot latest() {
+        return latest;
+    }
+
+    /** Polls now instead of at the next interval. Never blocks. */
+    public void refresh() {
+        poller.refresh();
+    }
+
+    /** Ends the polling and every connection. The timeline stays readable. */
+    @Override
+    public void close() {
+        slots.close();
+        poller.close();
+        gateway.close();
+    }
+
+    /** The bus connections that a node told last. */
+    public List<BusLink> linksOf(NodeId node) {
+        return polls.links().getOrDefault(node, List.of());
+    }
+
+    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
+        return polls.metrics(latest);
+    }
+
+    /** As {@link SlotRounds#census}. */
+    public SlotSample countSlots() {
+        return slots.census(latest);
+    }
+
+    private void publish(DeploymentSnapshot polled) {
+        if (isHidden.getAsBoolean()) {
+            // old links must not look new
+            polls.links().clear();
+            int recent = timeline.snapshots(polled.timeMicros() - HIDDEN_MICROS, Long.MAX_VALUE)
+                    .size();
+            timeline.shrink(Math.clamp(recent, 1, HIDDEN_SNAPSHOTS), HIDDEN_MESSAGES);
+        } else {
+            polls.pollLinks(polled);
+        }
+        DeploymentSnapshot linked = polled.withLinks(polls.links());
+        DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
+        List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
+                ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
+                : ChangeDetector.inLab(latest, snapshot);
+        changes.forEach(timeline::append);
+        int covered = snapshot.health().coveredSlots().size();
+        if (covered != latest.health().coveredSlots().size()) {
+            // slots fall silent with their master, which may have been before this poll
+            long since = changes.stream().mapToLong(TraceEvent::timeMicros).reduce(snapshot.timeMicros(), Math::min);
+            coverageMicros = Math.max(coverageMicros, since);
+            timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));
+        }
+        timeline.append(snapshot);
+        latest = snapshot;
+        listener.accept(snapshot);
+        first.complete(snapshot);
+    }
+}

@@ -1,0 +1,59 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Which nodes a poller asks, how often, and what it makes of the answers.
+ *
+ * @param seeds reachable addresses as of now, asked first; further nodes are found through them
+ * @param reachable where a node is asked, from its id and what it announces
+ * @param announced what a server outside a cluster is called that is reached there
+ * @param lens sees the answers of each round first and may complete them
+ */
+public record PollPlan(
+        Supplier<List<NodeAddress>> seeds,
+        PollRhythm rhythm,
+        BiFunction<NodeId, NodeAddress, NodeAddress> reachable,
+        UnaryOperator<NodeAddress> announced,
+        UnaryOperator<List<NodeObservation>> lens) {
+    /** The plan for nodes that are reached at the addresses that they announce. */
+    public static PollPlan of(List<NodeAddress> seeds, PollRhythm rhythm) {
+        return new PollPlan(
+                () -> seeds, rhythm, (id, announced) -> announced, reachable -> reachable, answers -> answers);
+    }
+
+    /**
+     * How often nodes are asked.
+     *
+     * @param resting between two rounds while all is well, nothing happens and no view needs more
+     * @param calm between two rounds while all is well
+     * @param alarm between two rounds while slots are without owner, and for a while after; with more than {@link #NODES_AT_FULL_PACE} nodes never
+     *     less than a second
+     * @param timeout how long a round waits for answers before it shows what there is
+     */
+    public record PollRhythm(Duration resting, Duration calm, Duration alarm, Duration timeout) {
+        /** Nodes on this machine. They are asked at once when something happens, and rarely while nothing does. */
+        public static final PollRhythm LAB = new PollRhythm(
+                Duration.ofSeconds(3), Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMillis(150));
+        /** Servers outside this program, which have other things to do. What happens there is known only by asking, so that there is no rest. */
+        public static final PollRhythm REMOTE = new PollRhythm(
+                Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(250), Duration.ofMillis(400));
+
+        static final int NODES_AT_FULL_PACE = 60;
+
+        private static final Duration CROWD = Duration.ofSeconds(1);
+
+        /** The pause after a round. {@link PollTurns} chooses the nodes of a round. */
+        Duration interval(boolean alarmed, boolean isResting, int nodes) {
+            Duration base = alarmed ? alarm : isResting ? resting : calm;
+            return nodes > NODES_AT_FULL_PACE && base.compareTo(CROWD) < 0 ? CROWD : base;
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.Subscription;
+import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.SentinelChannels;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.trace.TraceEvent;
+import org.slf4j.LoggerFactory;
+
+/** Asks the Sentinels of a deployment again and again what they think, and hears what they publish. Looks for them where none is known. */
+public final class SentinelWatch implements AutoCloseable {
+    private static final long PAUSE_MILLIS = 1_000;
+    /** While no view shows the deployment. What Sentinels publish still arrives at once. */
+    private static final long HIDDEN_PAUSE_MILLIS = 10_000;
+    /** What a Sentinel publishes is asked for at once, a few at a time. */
+    private static final long SHORTEST_PAUSE_MILLIS = 200;
+    /** Between two searches: each costs every server a look at its clients. */
+    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** Rights change rarely. */
+    private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Sources sources;
+    private final WorkGateway gateway;
+    private final SentinelSurvey survey;
+    private final Supplier<AddressMap> routes;
+    private final LongSupplier nowMicros;
+    private final Consumer<TraceEvent> events;
+    private final Runnable changed;
+    private final Map<NodeId, Subscription> heard = new LinkedHashMap<>();
+    private final BlockingQueue<Boolean> news = new LinkedBlockingQueue<>(1);
+    private final Thread thread;
+    private volatile SentinelReports latest = SentinelReports.EMPTY;
+    private volatile boolean closed;
+    private volatile BooleanSupplier isHidden = () -> false;
+    private volatile Map<NodeId, OrderTrial> trials = Map.of();
+    private volatile List<NodeAddress> unlisted = List.of();
+    private long triedNanos = System.nanoTime() - TRIAL_NANOS;
+    private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
+
+    /**
+     * Where Sentinels may be found.
+     *
+     * @param seeds may be Sentinels themselves
+     * @param servers where those are reached that they may watch: empty while there is no answer, and an empty list where no server can be watched
+     */
+    public record Sources(List<NodeAddress> seeds, Supplier<Optional<List<NodeAddress>>> servers) {}
+
+    /**
+     * @param events gets what Sentinels publish
+     * @param changed called when the Sentinels were asked because one of them had published something
+     */
+    public SentinelWatch(
+            Sources sources,
+            WorkGateway gateway,
+            SentinelSurvey survey,
+            Supplier<AddressMap> routes,
+            LongSupplier nowMicros,
+            Consumer<TraceEvent> events,
+            Runnable changed) {
+        this.sources = sources;
+        this.gateway = gateway;
+        this.survey = survey;
+        this.routes = routes;
+        this.nowMicros = nowMicros;
+        this.events = events;
+        this.changed = changed;
+        this.thread = Thread.ofVirtual().name("sentinel-watch").unstarted(this::run);
+    }
+
+    /** Begins to look, on a thread of its own. */
+    public void start() {
+        thread.start();
+    }
+
+    /** While this says so, Sentinels that tell their news themselves are asked less often. */
+    public void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+    }
+
+    /** What they said last; empty while none was found. */
+    public SentinelReports latest() {
+        return latest;
+    }
+
+    private void run() {
+        boolean hasNews = false;
+        while (!closed) {
+            try {
+                tryLook(hasNews);
+                hasNews = awaitNews();
+                if (hasNews) {
+                    TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
+                }
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    /** Whether a Sentinel has published something before the next look is due. */
+    private boolean awaitNews() throws InterruptedException {
+        for (long waited = PAUSE_MILLIS;
+                news.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
+                waited += PAUSE_MILLIS) {
+            boolean hearsAll = !heard.isEmpty()
+                    && heard.size() == latest.all().size()
+                    && heard.values().stream().noneMatch(Subscription::isOver);
+            if (waited >= HIDDEN_PAUSE_MILLIS || !hearsAll || !isHidden.getAsBoolean()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The pause follows after a failure, too. */
+    private void tryLook(boolean hasNews) {
+        try {
+            look();
+            if (hasNews) {
+                changed.run();
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(SentinelWatch.class).warn("The Sentinels could not be asked", e);
+        }
+    }
+
+    private void look() {
+        if (!latest.isEmpty()) {
+            latest = survey.of(unlisted, latest).with(trials);
+            tryOrders();
+        }
+        if (latest.all().stream().noneMatch(SentinelReport::answers)) {
+            search();
+        }
+        hear();
+    }
+
+    /** Whether the servers would obey the Sentinels. Asked beside the looks, which a server that hangs must not hold up. */
+    private void tryOrders() {
+        if (System.nanoTime() - triedNanos < TRIAL_NANOS) {
+            return;
+        }
+        triedNanos = System.nanoTime();
+        Map<NodeAddress, NodeId> ways = new LinkedHashMap<>();
+        latest.servers()
+                .forEach(server -> ways.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
+        Thread.ofVirtual().name("sentinel-trials").start(() -> {
+            Map<NodeId, OrderTrial> found = new LinkedHashMap<>();
+            SentinelTrials.ask(gateway.forPolling(), List.copyOf(ways.keySet()))
+                    .forEach((way, trial) -> found.put(ways.getOrDefault(way, AddressId.of(way)), trial));
+            trials = Map.copyOf(found);
+            unlisted = survey.unlisted(List.copyOf(ways.keySet()), latest);
+        });
+    }
+
+    private void search() {
+        if (System.nanoTime() - searchedNanos < SEARCH_NANOS) {
+            return;
+        }
+        searchedNanos = System.nanoTime();
+        Optional<List<NodeAddress>> servers = sources.servers().get();
+        if (servers.isEmpty()) {
+            latest = survey.of(sources.seeds(), latest);
+        } else if (servers.get().isEmpty()) {
+            closed = true;
+        } else {
+            latest = survey.around(servers.get(), latest);
+        }
+    }
+
+    private void hear() {
+        heard.values().removeIf(Subscription::isOver);
+        for (SentinelReport one : latest.all()) {
+            if (one.answers() && !closed && !heard.containsKey(one.key())) {
+                NodeAddress way = routes.get().reachable(one.address()).withoutBus();
+                gateway.subscribe(
+                                way,
+                                NodeCommand.of("PSUBSCRIBE", SentinelChannels.EVENTS.toArray(String[]::new)),
+                                (event, text) -> said(one.key(), event, text))
+                        .ifPresent(subscription -> heard.put(one.key(), subscription));
+            }
+        }
+    }
+
+    private void said(NodeId sentinel, String event, String text) {
+        events.accept(new TraceEvent.SentinelSaid(nowMicros.getAsLong(), sentinel, event, text));
+        news.offer(true);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        try {
+            thread.join(TimeUnit.SECONDS.toMillis(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        heard.values().forEach(Subscription::close);
+    }
+}

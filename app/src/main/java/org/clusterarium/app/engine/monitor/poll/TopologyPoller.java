@@ -1,0 +1,359 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.OwnViews;
+import org.clusterarium.model.observe.SnapshotAssembler;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the nodes of a cluster again and again, on one virtual thread, as {@link PollTurns} says, and hands out a snapshot per round. A node that
+ * takes long is not waited for: its answer counts in a later round.
+ */
+public final class TopologyPoller implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyPoller.class);
+    private static final Duration AFTERMATH = Duration.ofSeconds(3);
+    /** The first connection to a node takes longer than a question. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
+
+    /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
+    private static final long HIDDEN_MICROS = 15_000_000;
+    /** After a change, polls keep their pace for so long: more changes usually follow. */
+    private static final long UNREST_MICROS = 15_000_000;
+
+    /** If a round ends so much later than it should, this program was held up, and answers may wait to be read. */
+    private static final long HELD_UP_MICROS = 200_000;
+
+    private static final int LARGEST_CLUSTER = 1000;
+
+    private final NodeReader reader;
+    private final PollPlan plan;
+    private final LongSupplier nowMicros;
+    private final Supplier<Surroundings> surroundings;
+    private final Consumer<DeploymentSnapshot> sink;
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private final Map<NodeAddress, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> sinceMicros = new ConcurrentHashMap<>();
+    private final AnswerDeadlines deadlines = new AnswerDeadlines();
+    private final PollTurns turns = new PollTurns();
+    private final OwnViews views = new OwnViews(Map.of());
+    private final Heartbeat heartbeat;
+    private final Thread thread;
+    private volatile BooleanSupplier isHidden = () -> false;
+    private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
+    private volatile boolean closed;
+    private volatile boolean resting;
+    private volatile boolean noticesHangs;
+    private long lastAlarmMicros = Long.MIN_VALUE / 2;
+    private long changeMicros;
+    private long beatMicros;
+
+    /**
+     * @param plan which nodes to ask, and how often
+     * @param nowMicros the deployment's clock
+     * @param sink gets each snapshot, on the poller's thread
+     */
+    public TopologyPoller(
+            ClusterGateway gateway,
+            PollPlan plan,
+            LongSupplier nowMicros,
+            Supplier<Surroundings> surroundings,
+            Consumer<DeploymentSnapshot> sink) {
+        this.reader = new NodeReader(gateway, nowMicros, new ReaderContext(plan.announced()));
+        this.heartbeat = new Heartbeat(gateway);
+        this.plan = plan;
+        this.nowMicros = nowMicros;
+        this.surroundings = surroundings;
+        this.sink = sink;
+        this.thread = Thread.ofVirtual().name("topology-poller").unstarted(this::run);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Polls now instead of at the next interval. Never blocks. */
+    public void refresh() {
+        wakeUps.offer(true);
+    }
+
+    /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
+    public void rest(boolean isResting) {
+        if (resting != isResting) {
+            resting = isResting;
+            refresh();
+        }
+    }
+
+    /** While this says so and all is calm, polls are rare, and heartbeats tell when one is needed. */
+    void hideWhile(BooleanSupplier condition) {
+        isHidden = condition;
+    }
+
+    /** From now on a node counts as silent when its answer is overdue, not only after the timeout. */
+    void noticeHangs() {
+        noticesHangs = true;
+    }
+
+    /** When each node answered last; for a silent one, when it was asked the first question that it did not answer. */
+    Map<NodeId, Long> sinceMicros() {
+        return sinceMicros;
+    }
+
+    /** Ends the polling; returns when the last round is over. */
+    @Override
+    public void close() {
+        closed = true;
+        refresh();
+        try {
+            thread.join(Duration.ofSeconds(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        boolean isWanted = true;
+        while (!closed) {
+            try {
+                tryRound(isWanted);
+                isWanted = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
+            } catch (InterruptedException e) {
+                closed = true;
+            }
+        }
+    }
+
+    /** The pause follows after a failure, too: one that comes back each time must not make servers answer without end. */
+    private void tryRound(boolean isWanted) {
+        try {
+            if (isWanted || !beats()) {
+                round();
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("A poll of the cluster failed; the next one follows", e);
+        }
+    }
+
+    /** Whether a heartbeat was enough. */
+    private boolean beats() {
+        long now = nowMicros.getAsLong();
+        boolean isCalm = isHidden.getAsBoolean()
+                && now - changeMicros >= UNREST_MICROS
+                && now - snapshot.timeMicros() < HIDDEN_MICROS
+                && now >= snapshot.timeMicros()
+                && snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE
+                && snapshot.nodes().values().stream().allMatch(NodeStatus::reachable)
+                && !latest.isEmpty();
+        if (isCalm
+                && heartbeat.isSteady(
+                        List.copyOf(latest.values()), plan.rhythm().timeout())) {
+            beatMicros = now;
+            return true;
+        }
+        return false;
+    }
+
+    private void round() {
+        if (beatMicros > snapshot.timeMicros() && !closed) {
+            // readers learn until when all was well
+            assemble(beatMicros);
+            sink.accept(snapshot);
+        }
+        DeploymentSnapshot before = snapshot;
+        Set<NodeAddress> asked = targets();
+        look(plan.rhythm().timeout());
+        if (!asked.containsAll(targets())) {
+            // a node that was only just found is asked before it counts as silent
+            look(FIRST_ANSWER);
+        }
+        if (!SurveyResult.isAlike(before, snapshot) || !underWay.isEmpty()) {
+            changeMicros = snapshot.timeMicros();
+        }
+        if (!closed) {
+            sink.accept(snapshot);
+        }
+    }
+
+    private void look(Duration timeout) {
+        underWay.values().removeIf(CompletableFuture::isDone);
+        turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
+                .forEach((address, question) -> underWay.computeIfAbsent(address, free -> ask(free, question)));
+        long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(timeout);
+        CompletableFuture.allOf(underWay.values().toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        underWay.values().removeIf(CompletableFuture::isDone);
+        long now = nowMicros.getAsLong();
+        if (noticesHangs && now - dueMicros < HELD_UP_MICROS) {
+            deadlines.overdue(latest.keySet(), now).forEach(this::lose);
+        }
+        assemble(now);
+    }
+
+    private void assemble(long timeMicros) {
+        List<NodeObservation> answered = targets().stream()
+                .map(latest::get)
+                .flatMap(observation -> Optional.ofNullable(observation).stream())
+                .map(observation -> observation.aliveAt(beatMicros))
+                .toList();
+        List<NodeObservation> seen = plan.lens().apply(answered);
+        snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);
+    }
+
+    private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {
+        NodeObservation before = latest.get(address);
+        long askedMicros = nowMicros.getAsLong();
+        deadlines.asked(address, askedMicros);
+        return (question == PollTurns.Question.SIGN && before != null
+                        ? reader.readFigures(address, before)
+                        : reader.read(address, Optional.ofNullable(before)))
+                // a Sentinel closes all connections of a server whose role it changes
+                .thenCompose(answer ->
+                        answer.isEmpty() && before != null && nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS
+                                ? reader.read(address, Optional.of(before))
+                                : CompletableFuture.completedStage(answer))
+                .thenAccept(answer -> {
+                    deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
+                    answer.ifPresentOrElse(observation -> hear(address, observation), () -> lose(address, askedMicros));
+                })
+                .toCompletableFuture();
+    }
+
+    private void hear(NodeAddress address, NodeObservation answer) {
+        answer.id().ifPresent(id -> sinceMicros.put(id, answer.timeMicros()));
+        latest.put(address, answer);
+    }
+
+    private void lose(NodeAddress address, long askedMicros) {
+        Optional.ofNullable(latest.remove(address))
+                .flatMap(NodeObservation::id)
+                .ifPresent(id -> sinceMicros.put(id, askedMicros));
+    }
+
+    /** The seeds, and where the nodes of the last snapshot announce themselves unless they are already known by another address. */
+    private Set<NodeAddress> targets() {
+        Set<NodeAddress> targets = new LinkedHashSet<>();
+        plan.seeds().get().forEach(seed -> targets.add(seed.withoutBus()));
+        Map<NodeId, NodeAddress> knownAt = new LinkedHashMap<>();
+        latest.forEach((address, observation) -> observation.id().ifPresent(id -> knownAt.put(id, address)));
+        for (ClusterNode node : new ArrayList<>(snapshot.topology().nodes())) {
+            if (targets.size() < LARGEST_CLUSTER && !node.address().host().isEmpty()) {
+                NodeAddress reachable =
+                        plan.reachable().apply(node.id(), node.address()).withoutBus();
+                targets.add(knownAt.getOrDefault(node.id(), reachable));
+            }
+        }
+        return targets;
+    }
+
+    private Duration interval() {
+        DeploymentSnapshot now = snapshot;
+        boolean alarm = !now.health().ok()
+                || now.health().coveredSlots().size()
+                        < now.topology().assignedSlots().size();
+        // the next round decides whether a late node hangs
+        if (alarm || noticesHangs && deadlines.isAnyLate(latest.keySet(), nowMicros.getAsLong())) {
+            lastAlarmMicros = now.timeMicros();
+        }
+        boolean aftermath = now.timeMicros() - lastAlarmMicros < TimeUnit.NANOSECONDS.toMicros(AFTERMATH.toNanos());
+        return plan.rhythm().interval(aftermath, resting, now.topology().nodes().size());
+    }
+
+    /**
+     * Asks each server one short question between the polls of a deployment that no view shows. A heartbeat costs a small part of a poll, and tells within a
+     * second that a server has stopped, or that roles or the state of the cluster have changed. One thread at a time.
+     */
+    static final class Heartbeat {
+        private static final NodeCommand OF_MEMBERS = NodeCommand.of("CLUSTER", "INFO");
+        private static final NodeCommand OF_OTHERS = NodeCommand.of("INFO", "replication");
+        /** Beginnings of the lines that stay the same while nothing happens. */
+        private static final List<String> STEADY = List.of(
+                "cluster_state",
+                "cluster_slots_",
+                "cluster_known_nodes",
+                "cluster_current_epoch",
+                "role",
+                "master_host",
+                "master_port",
+                "master_link_status",
+                "connected_slaves");
+
+        private final ClusterGateway gateway;
+        private Map<NodeAddress, List<String>> last = Map.of();
+
+        Heartbeat(ClusterGateway gateway) {
+            this.gateway = gateway;
+        }
+
+        /** Whether all servers answer in time, and say what they said at the last heartbeat. Blocks for at most {@code timeout}. */
+        boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
+            Map<NodeAddress, List<String>> said = new ConcurrentHashMap<>();
+            CompletableFuture.allOf(servers.stream()
+                            .map(server -> gateway.send(
+                                            server.address(),
+                                            server.shape().has(Capability.BUS) ? OF_MEMBERS : OF_OTHERS)
+                                    .thenAccept(reply -> {
+                                        if (reply.answered()) {
+                                            said.put(server.address(), steadyLines(reply));
+                                        }
+                                    })
+                                    .toCompletableFuture())
+                            .toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            Map<NodeAddress, List<String>> before = last;
+            last = Map.copyOf(said);
+            return last.size() == servers.size() && last.equals(before);
+        }
+
+        /** The text is only compared, so it needs no cleaning. */
+        private static List<String> steadyLines(NodeReply reply) {
+            List<String> lines = new ArrayList<>();
+            if (reply instanceof NodeReply.Text text) {
+                for (String line : new String(text.bytes(), StandardCharsets.ISO_8859_1).split("\n")) {
+                    for (String start : STEADY) {
+                        if (line.startsWith(start)) {
+                            lines.add(line);
+                        }
+                    }
+                }
+            }
+            return lines;
+        }
+    }
+}

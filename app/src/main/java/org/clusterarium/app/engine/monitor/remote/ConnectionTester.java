@@ -1,0 +1,212 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.connect.ExchangeListener.Listeners;
+import org.clusterarium.app.engine.connect.GatewayOptions;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ProtocolProbe;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.survey.AddressGuess;
+import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.monitor.survey.Survey;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.model.deployment.AddressMap.NodeRoute;
+import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Permission;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.NodeLocations;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.Shape;
+
+/** Tries a connection once, without keeping it: what the seeds are, which nodes there are, and where each of them is reached. */
+public final class ConnectionTester {
+    private static final GatewayLimits LIMITS = new GatewayLimits(
+            Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(30));
+    private static final Duration KNOCK = Duration.ofSeconds(1);
+
+    private final ConnectionSettings settings;
+    private final ServerGateway gateway;
+    private final Tunnel tunnel;
+    private final SecretSupplier secrets;
+    private final SentinelSurvey sentinels;
+    private final NodeTroubles troubles = new NodeTroubles(WallClock::micros);
+    /** Logins that seeds refused. Later questions without a login would hide them. */
+    private List<Trouble> refused = List.of();
+
+    private ConnectionTester(
+            ConnectionSettings settings,
+            SecretSupplier secrets,
+            Optional<NodeSecret> ofSentinels,
+            Tunnel tunnel,
+            ExchangeListener log) {
+        this.settings = settings;
+        this.tunnel = tunnel;
+        this.secrets = secrets;
+        this.gateway = new ServerGateway(new GatewayOptions(
+                ConnectionMode.OBSERVE,
+                secrets,
+                LIMITS,
+                settings.tls(),
+                settings.addressMap(),
+                tunnel,
+                new Listeners(List.of(troubles, log))));
+        gateway.trustOnly(settings.known());
+        this.sentinels = new SentinelSurvey(gateway, gateway::routes, ofSentinels, WallClock::micros);
+    }
+
+    /**
+     * Blocks for some seconds where nodes do not answer.
+     *
+     * @param ofSentinels login of Sentinels, if they have one of their own
+     * @param tunnel closed when the trial is over
+     * @param log hears of every command
+     */
+    public static ConnectReport test(
+            ConnectionSettings settings,
+            SecretSupplier secrets,
+            Optional<NodeSecret> ofSentinels,
+            Tunnel tunnel,
+            ExchangeListener log) {
+        ConnectionTester tester = new ConnectionTester(settings, secrets, ofSentinels, tunnel, log);
+        try {
+            return tester.report();
+        } finally {
+            tester.gateway.close();
+        }
+    }
+
+    private ConnectReport report() {
+        List<NodeObservation> direct = new Survey(gateway.forPolling(), settings.addressMap()).of(settings.seeds());
+        refused = troubles.now().stream()
+                .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
+                .toList();
+        List<NodeAddress> speaking = direct.isEmpty() ? troubles.speaking(settings.seeds()) : List.of();
+        SentinelReports watching =
+                speaking.isEmpty() ? SentinelReports.EMPTY : sentinels.of(speaking, SentinelReports.EMPTY);
+        List<NodeAddress> watched = reachable(watching);
+        List<NodeObservation> answers = watched.isEmpty()
+                ? direct
+                : NodeObservation.inGroups(
+                        new Survey(gateway.forPolling(), settings.addressMap()).of(watched), watching);
+        List<SeedAnswer> seeds = settings.seeds().stream()
+                .map(seed -> ofSentinel(seed, watching, answers).orElseGet(() -> seed(seed, answers)))
+                .toList();
+        Shape shape = Shape.together(answers.stream().map(NodeObservation::shape));
+        List<Permission> denied = troubles.denied().stream()
+                .map(command -> new Permission(command, Permission.Purpose.WATCH))
+                .toList();
+        boolean uncreated = shape.has(Capability.SLOTS)
+                && answers.stream()
+                        .map(NodeObservation::view)
+                        .allMatch(view ->
+                                view.nodes().size() == 1 && view.assignedSlots().isEmpty());
+        NodeLocations found = NodeLocations.of(answers);
+        AddressGuess guess = new AddressGuess(gateway.forPolling(), settings.seeds());
+        // otherwise a member that does not answer is dead, and servers beside the seeds must not get the password
+        List<NodeRoute> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
+        return new ConnectReport(shape, seeds, ways, denied, uncreated);
+    }
+
+    private List<NodeAddress> reachable(SentinelReports watching) {
+        return watching.servers().stream().map(gateway.routes()::reachable).toList();
+    }
+
+    /** A Sentinel is as good as a server if one answers that it watches. */
+    private static Optional<SeedAnswer> ofSentinel(
+            NodeAddress seed, SentinelReports watching, List<NodeObservation> answers) {
+        return watching.all().stream()
+                .filter(one -> one.address().hostAndPort().equals(seed.hostAndPort()) && !answers.isEmpty())
+                .findFirst()
+                .map(one -> new SeedAnswer(
+                        seed,
+                        Optional.empty(),
+                        Shape.together(answers.stream().map(NodeObservation::shape)),
+                        "Sentinel, " + one.version(),
+                        Optional.empty()));
+    }
+
+    private SeedAnswer seed(NodeAddress seed, List<NodeObservation> answers) {
+        Optional<NodeObservation> answer = answers.stream()
+                .filter(candidate -> candidate.address().hostAndPort().equals(seed.hostAndPort()))
+                .findFirst();
+        return answer.map(found -> new SeedAnswer(
+                        seed,
+                        Optional.empty(),
+                        found.shape(),
+                        found.info().version(),
+                        found.shape().has(Capability.BUS) ? found.id() : Optional.empty()))
+                .orElseGet(() -> new SeedAnswer(seed, Optional.of(trouble(seed)), Shape.UNKNOWN, "", Optional.empty()));
+    }
+
+    private Trouble trouble(NodeAddress seed) {
+        // a login was given: only the questions to a Sentinel were without
+        boolean hasLogin = secrets.secretFor(seed).isPresent();
+        Trouble known = Stream.concat(refused.stream(), troubles.now().stream())
+                .filter(trouble -> !hasLogin || trouble.kind() != TroubleKind.PASSWORD_NEEDED)
+                .filter(trouble -> trouble.node().hostAndPort().equals(seed.hostAndPort()))
+                .findFirst()
+                .orElseGet(() -> whatElse(seed));
+        return spoken(seed, known.kind())
+                .map(kind -> new Trouble(seed, kind, known.detail(), known.sinceMicros()))
+                .orElse(known);
+    }
+
+    /** Silence and hanging up may mean that one side speaks TLS and the other does not. */
+    private Optional<TroubleKind> spoken(NodeAddress seed, TroubleKind kind) {
+        boolean encrypted = settings.tls().enabled();
+        if (!encrypted && (kind == TroubleKind.LOST || kind == TroubleKind.NOT_REDIS)) {
+            return knock(seed, way -> ProtocolProbe.expectsTls(way, KNOCK), TroubleKind.TLS_EXPECTED);
+        }
+        if (encrypted
+                && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
+            return knock(seed, way -> ProtocolProbe.speaksPlain(way, KNOCK), TroubleKind.TLS_NOT_SPOKEN)
+                    // since TLS 1.3 a client learns only after its own handshake that its certificate is missed
+                    .or(() -> Optional.of(kind == TroubleKind.LOST ? TroubleKind.TLS_CLIENT_CERTIFICATE : kind));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<TroubleKind> knock(NodeAddress seed, Predicate<InetSocketAddress> test, TroubleKind kind) {
+        try {
+            return test.test(tunnel.route(seed).toCompletableFuture().join()) ? Optional.of(kind) : Optional.empty();
+        } catch (CompletionException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** It answers, but not as a data node does. */
+    private Trouble whatElse(NodeAddress seed) {
+        NodeReply info = gateway.forPolling().ask(seed, NodeCommand.of("INFO"));
+        // redis_mode, or server_mode of Valkey 9
+        if (info.text().orElse("").contains("_mode:sentinel")) {
+            SentinelReports told = sentinels.of(List.of(seed), SentinelReports.EMPTY);
+            return troubles.ofLogin(reachable(told))
+                    .orElseGet(
+                            () -> new Trouble(seed, TroubleKind.SENTINEL, told.describeMasters(), WallClock.micros()));
+        }
+        String detail = info instanceof NodeReply.Error failure ? failure.message() : "";
+        TroubleKind told = TroubleKind.ofError(detail);
+        TroubleKind kind = told == TroubleKind.OTHER && !troubles.denied().isEmpty() ? TroubleKind.NO_PERMISSION : told;
+        return new Trouble(seed, kind, detail, WallClock.micros());
+    }
+}

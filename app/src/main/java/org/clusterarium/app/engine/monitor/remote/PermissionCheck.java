@@ -1,0 +1,106 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
+import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Permission;
+import org.clusterarium.model.deployment.Permission.Purpose;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Asks a server what of all that the application can do this user may not do: ACL DRYRUN (redis 7.0 and newer; {@code acl.c}, aclCommand). */
+final class PermissionCheck {
+    private static final List<String> WATCHING = List.of(
+            "info",
+            "cluster|nodes",
+            "cluster|info",
+            "cluster|myid",
+            "cluster|shards",
+            "cluster|slots",
+            "role",
+            "dbsize");
+    private static final List<String> OPERATING = List.of(
+            "cluster|addslotsrange",
+            "cluster|delslotsrange",
+            "cluster|meet",
+            "cluster|forget",
+            "cluster|replicate",
+            "cluster|failover",
+            "cluster|reset",
+            "cluster|bumpepoch",
+            "cluster|set-config-epoch",
+            "config|get",
+            "config|set",
+            "replicaof");
+    private static final List<String> MOVING_KEYS = List.of(
+            "cluster|setslot",
+            "cluster|getkeysinslot",
+            "cluster|countkeysinslot",
+            "migrate",
+            // by these the source of a MIGRATE brings keys to the target (cluster.c, migrateCommand)
+            "select",
+            "restore-asking");
+    /** By the sub-command of CLUSTER that a server needs to have for them. */
+    private static final Map<String, List<String>> MOVING_SLOTS = Map.of(
+            "MIGRATION",
+            List.of("cluster|migration"),
+            "MIGRATESLOTS",
+            List.of("cluster|migrateslots", "cluster|getslotmigrations", "cluster|cancelslotmigrations"));
+
+    private final ClusterGateway gateway;
+    private final NodeAddress node;
+
+    /** @param node where the gateway reaches it */
+    PermissionCheck(ClusterGateway gateway, NodeAddress node) {
+        this.gateway = gateway;
+        this.node = node;
+    }
+
+    /** What is missing; empty if the server does not tell, which older ones cannot and others may deny. */
+    CompletionStage<Optional<List<Permission>>> missing() {
+        return gateway.sendAll(node, List.of(NodeCommand.of("ACL", "WHOAMI"), MasterProbes.SLOT_MOVE_QUESTION))
+                .thenCompose(replies -> replies.get(0)
+                        .text()
+                        .map(user -> missing(user, MasterProbes.slotMoveCommands(replies.get(1))))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    /** @param migrations by which the server moves slots itself: then it needs no moving of keys for that */
+    private CompletionStage<Optional<List<Permission>>> missing(String user, Set<String> migrations) {
+        List<String> operating = new ArrayList<>(OPERATING);
+        migrations.forEach(name -> operating.addAll(MOVING_SLOTS.getOrDefault(name, List.of())));
+        Map<Purpose, List<String>> asked = new EnumMap<>(Purpose.class);
+        asked.put(Purpose.WATCH, WATCHING);
+        asked.put(Purpose.OPERATE, operating);
+        if (migrations.isEmpty()) {
+            operating.addAll(MOVING_KEYS);
+        } else {
+            asked.put(Purpose.REPAIR, MOVING_KEYS);
+        }
+        List<Permission> all = new ArrayList<>();
+        asked.forEach((purpose, rights) -> rights.forEach(right -> all.add(new Permission(right, purpose))));
+        List<NodeCommand> questions =
+                all.stream().map(one -> AclRights.question(user, one.command())).toList();
+        return gateway.sendAll(node, questions).thenApply(answers -> {
+            if (!answers.stream().allMatch(NodeReply.Text.class::isInstance)) {
+                return Optional.empty();
+            }
+            List<Permission> missing = new ArrayList<>();
+            for (int i = 0; i < answers.size(); i++) {
+                if (!answers.get(i).equals(NodeReply.Text.of("OK"))) {
+                    missing.add(all.get(i));
+                }
+            }
+            return Optional.of(missing);
+        });
+    }
+}

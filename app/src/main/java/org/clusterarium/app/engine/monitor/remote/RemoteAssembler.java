@@ -1,0 +1,67 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeLocations;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.ReplicationAssembler;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
+final class RemoteAssembler {
+    private final ReplicationAssembler replication = new ReplicationAssembler();
+    private AddressMap saved;
+    private final Consumer<AddressMap> routes;
+    private final Set<NodeAddress> seeds;
+    private final Set<NodeId> members = new HashSet<>();
+    private volatile AddressMap known;
+
+    /**
+     * @param seeds whose answers always count
+     * @param routes told of each map that differs from the one before
+     */
+    RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, Consumer<AddressMap> routes) {
+        this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
+        this.saved = saved;
+        this.known = saved;
+        this.routes = routes;
+    }
+
+    AddressMap known() {
+        return known;
+    }
+
+    /** Where a server is reached that will be a member. */
+    synchronized void learn(AddressMap.Entry way) {
+        saved = saved.with(List.of(way));
+        know(known.with(List.of(way)));
+    }
+
+    private synchronized void found(List<NodeObservation> seen) {
+        know(saved.with(AddressMap.of(NodeLocations.of(seen).ways()).entries()));
+    }
+
+    private void know(AddressMap ways) {
+        if (!ways.equals(known)) {
+            known = ways;
+            routes.accept(ways);
+        }
+    }
+
+    List<NodeObservation> look(List<NodeObservation> answers) {
+        if (answers.isEmpty()) {
+            return answers;
+        }
+        List<NodeObservation> seen =
+                replication.look(MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members)));
+        found(seen);
+        return seen;
+    }
+}

@@ -1,0 +1,499 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.key.KeyWork;
+import org.clusterarium.app.engine.monitor.poll.ClusterSession;
+import org.clusterarium.app.engine.monitor.poll.PollPlan;
+import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.monitor.poll.SentinelWatch;
+import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.app.engine.monitor.poll.SessionConsole;
+import org.clusterarium.app.engine.monitor.poll.SessionWork;
+import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.storage.EventLog;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.CommandLog;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Permission;
+import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.history.History;
+import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.SlotSample;
+import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.observe.GossipRecorder;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.PastEvents;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.NodeGauge;
+import org.clusterarium.model.watch.ServerConsole;
+import org.clusterarium.model.watch.SharedSurveys;
+import org.clusterarium.model.watch.SlotGauge;
+
+/**
+ * Servers outside this program that are being watched: connected through any seed that lives, to every node that is found; connected again
+ * by itself when nodes return.
+ */
+public final class RemoteSession implements Deployment, RemoteConnection, AutoCloseable {
+    /** A window that has not drawn the deployment for so long does not show it. */
+    private static final long HIDDEN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final ConnectionSettings settings;
+    private final ServerGateway gateway;
+    private final GatewayListeners listeners;
+    private final RemoteAssembler assembler;
+    private final ClusterSession cluster;
+    private final SentinelWatch watch;
+    /** Replicas that answer, but that their master does not list. */
+    private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean watches = new AtomicBoolean();
+    private final Optional<SessionWork> work;
+    private final KeyService keys;
+    private final AtomicBoolean askedPermissions = new AtomicBoolean();
+    private volatile Optional<List<Permission>> missing = Optional.empty();
+    private volatile Optional<EventLog> events = Optional.empty();
+    private volatile Tunnel historyWay = Tunnel.NONE;
+    private volatile long drawnNanos = System.nanoTime() - HIDDEN_NANOS;
+    private volatile BooleanSupplier migrating = () -> false;
+    private volatile PastEvents past = PastEvents.NONE;
+    private volatile Optional<History> history = Optional.empty();
+
+    /** Sentinels without a login of their own are tried with that of the servers, and without one. */
+    record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
+
+    /**
+     * The listeners of the gateway.
+     *
+     * @param beforeOperating called before the connection may change anything; throws IllegalStateException if changes could not be recorded
+     */
+    record GatewayListeners(NodeTroubles troubles, CommandLog log, Runnable beforeOperating) {}
+
+    /**
+     * @param gateway belongs to the session from now on
+     * @param worker makes what can be done on the servers
+     */
+    RemoteSession(
+            ConnectionSettings settings,
+            ServerGateway gateway,
+            Logins logins,
+            GatewayListeners listeners,
+            Optional<SessionWork.Maker> worker) {
+        this.settings = settings;
+        this.gateway = gateway;
+        this.listeners = listeners;
+        Set<NodeAddress> seeds = settings.known();
+        this.assembler = new RemoteAssembler(seeds, settings.addressMap(), gateway::routes);
+        RecordedTimeline timeline = new RecordedTimeline();
+        GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
+        this.watch = new SentinelWatch(
+                new SentinelWatch.Sources(settings.seeds(), this::watchable),
+                gateway,
+                new SentinelSurvey(gateway, gateway::routes, logins.sentinels(), WallClock::micros),
+                gateway::routes,
+                WallClock::micros,
+                timeline::append,
+                this::refresh);
+        this.cluster = new ClusterSession(
+                new ClusterSession.Identity(settings.name(), DeploymentKind.REMOTE, Optional.empty(), timeline),
+                gateway.forPolling(),
+                new PollPlan(
+                        () -> servers(seeds),
+                        PollRhythm.REMOTE,
+                        (id, announced) -> assembler.known().reachable(id, announced),
+                        reachable -> settings.addressMap().announced(reachable),
+                        answers -> witness.note(NodeObservation.inGroups(assembler.look(answers), watch.latest()))),
+                WallClock::micros,
+                () -> Surroundings.REMOTE);
+        cluster.watchedBy(watch::latest);
+        cluster.onSnapshot(this::onSnapshot);
+        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(seeds), WallClock::micros);
+        this.work = worker.map(maker -> maker.on(place));
+        this.keys = new KeyWork(gateway.onKeys(), () -> latest().topology());
+    }
+
+    /** Sentinels among the seeds are no servers, but know some. */
+    private List<NodeAddress> servers(Set<NodeAddress> seeds) {
+        SentinelReports sentinels = watch.latest();
+        Set<String> others = new LinkedHashSet<>();
+        sentinels.all().forEach(one -> others.add(one.address().hostAndPort()));
+        Set<NodeAddress> servers = new LinkedHashSet<>(seeds);
+        servers.addAll(unlisted);
+        servers.removeIf(seed -> others.contains(seed.hostAndPort()));
+        sentinels.servers().forEach(server -> servers.add(gateway.routes().reachable(server)));
+        return List.copyOf(servers);
+    }
+
+    /** Servers that a Sentinel may watch: nodes of a cluster never are. */
+    private Optional<List<NodeAddress>> watchable() {
+        DeploymentSnapshot now = latest();
+        if (now.topology().nodes().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                now.topology().has(Capability.BUS)
+                        ? List.of()
+                        : now.topology().nodes().stream()
+                                .filter(this::isReachable)
+                                .map(node -> assembler.known().reachable(node.id(), node.address()))
+                                .toList());
+    }
+
+    private List<BusLink> linksOf(NodeId node) {
+        return cluster.linksOf(node);
+    }
+
+    /** Begins to connect. Never fails: nodes that do not answer are told by {@link #troubles()}. */
+    void start() {
+        cluster.start();
+    }
+
+    /** From now on it asks less and keeps less while no window draws it. Failures are still seen within a second. */
+    public void saveWhileHidden() {
+        cluster.hideWhile(this::isHidden);
+        watch.hideWhile(this::isHidden);
+    }
+
+    private boolean isHidden() {
+        return System.nanoTime() - drawnNanos >= HIDDEN_NANOS
+                && work.filter(SessionWork::isRunning).isEmpty();
+    }
+
+    @Override
+    public void untouched(boolean isUntouched) {
+        boolean wasHidden = isHidden();
+        drawnNanos = System.nanoTime();
+        if (wasHidden) {
+            refresh();
+        }
+    }
+
+    /** Keeps what happens from now on, and knows what was kept before. Reads a file. */
+    public void keepIn(EventLog log) {
+        past = log.read(WallClock.micros());
+        events = Optional.of(log);
+    }
+
+    @Override
+    public PastEvents past() {
+        return past;
+    }
+
+    /**
+     * Where its recorded past is read from now on.
+     *
+     * @param way to that history; belongs to the session from now on
+     */
+    public void offer(History recorded, Tunnel way) {
+        historyWay = way;
+        history = Optional.of(recorded);
+    }
+
+    @Override
+    public Optional<History> history() {
+        return history;
+    }
+
+    /** Sends commands, as the mode permits, to nodes by the addresses they announce. */
+    public ClusterGateway gateway() {
+        return gateway;
+    }
+
+    /** The newest snapshot, EMPTY before the first poll is over. */
+    public DeploymentSnapshot latest() {
+        return cluster.latest();
+    }
+
+    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
+        return cluster.metrics();
+    }
+
+    /** How many commands each server has answered for this session since it was opened. */
+    public Map<NodeId, Long> ownCommands() {
+        return latest().topology().nodes().stream()
+                .collect(Collectors.toMap(
+                        ClusterNode::id,
+                        node -> gateway.forPolling()
+                                .own(routes().reachable(node.id(), node.address()))
+                                .answered()));
+    }
+
+    /** Counts the keys of all slots, slowly. Blocks until that is done or the thread is interrupted. */
+    public SlotSample countSlots() {
+        return cluster.countSlots();
+    }
+
+    /** Polls now instead of at the next interval. Never blocks. */
+    public void refresh() {
+        cluster.refresh();
+    }
+
+    @Override
+    public CommandLog commandLog() {
+        return listeners.log();
+    }
+
+    @Override
+    public Optional<RemoteConnection> remote() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public Optional<NodeGauge> nodeGauge() {
+        return cluster.nodeGauge();
+    }
+
+    @Override
+    public Optional<ServerConsole> console() {
+        return Optional.of(new SessionConsole(gateway));
+    }
+
+    @Override
+    public Optional<SlotGauge> slotGauge() {
+        return latest().topology().has(Capability.SLOTS) ? cluster.slotGauge() : Optional.empty();
+    }
+
+    @Override
+    public Optional<KeyService> keys() {
+        return Optional.of(keys);
+    }
+
+    @Override
+    public Optional<Operations> operations() {
+        return work.map(Operations.class::cast);
+    }
+
+    @Override
+    public Optional<SharedSurveys> surveys() {
+        return cluster.surveys();
+    }
+
+    @Override
+    public String name() {
+        return settings.name();
+    }
+
+    @Override
+    public DeploymentKind kind() {
+        return DeploymentKind.REMOTE;
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return gateway.mode();
+    }
+
+    @Override
+    public long nowMicros() {
+        return cluster.nowMicros();
+    }
+
+    @Override
+    public Timeline timeline() {
+        return cluster.timeline();
+    }
+
+    @Override
+    public ConnectionSettings settings() {
+        return settings;
+    }
+
+    /** The settings with what was learned since: where nodes are reached, for the next time. */
+    public ConnectionSettings settingsToRemember() {
+        List<NodeAddress> reached = cluster.latest().topology().nodes().stream()
+                .filter(this::isReachable)
+                .map(node ->
+                        assembler.known().reachable(node.id(), node.address()).withoutBus())
+                .toList();
+        return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached);
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return listeners.troubles().now();
+    }
+
+    @Override
+    public List<Permission> missing() {
+        List<Permission> known = missing.orElse(List.of());
+        List<String> told = known.stream().map(Permission::command).toList();
+        Stream<Permission> noticed = listeners.troubles().denied().stream()
+                .filter(command -> !told.contains(command) && !command.startsWith("acl"))
+                .map(command -> new Permission(command, Permission.Purpose.WATCH));
+        List<Permission> all = new ArrayList<>(known);
+        noticed.forEach(all::add);
+        all.sort(Comparator.comparing(Permission::purpose).thenComparing(Permission::command));
+        return all;
+    }
+
+    /** @param answer of {@link #isMigrating()}; any thread may ask it */
+    public void setMigrating(BooleanSupplier answer) {
+        migrating = answer;
+    }
+
+    @Override
+    public boolean isMigrating() {
+        return migrating.getAsBoolean();
+    }
+
+    @Override
+    public boolean permissionsKnown() {
+        return missing.isPresent();
+    }
+
+    @Override
+    public AddressMap routes() {
+        return assembler.known();
+    }
+
+    @Override
+    public void switchMode(ConnectionMode mode, String confirmation) {
+        if (mode == ConnectionMode.LAB) {
+            throw new RefusedException(PlanObstacle.ONLY_FOR_LABS);
+        }
+        if (mode == ConnectionMode.OPERATE) {
+            if (settings.label() == ConnectionLabel.PROD && !confirmation.equals(settings.name())) {
+                throw new IllegalArgumentException("Changing production needs its name typed: " + settings.name());
+            }
+            listeners.beforeOperating().run();
+        } else if (work.isPresent() && work.get().isRunning()) {
+            throw new RefusedException(PlanObstacle.OPERATION_RUNS);
+        }
+        gateway.switchTo(mode);
+    }
+
+    /** Brings an operation to a safe point, then ends the polling and every connection. The timeline stays readable. */
+    @Override
+    public void close() {
+        work.ifPresent(SessionWork::close);
+        historyWay.close();
+        watch.close();
+        cluster.close();
+        events.ifPresent(log -> log.finish(timeline(), latest()));
+    }
+
+    /** Where the nodes were when they were polled last. */
+    private final class Guide implements SessionAccess.Guide {
+        private final Set<NodeAddress> seeds;
+
+        Guide(Set<NodeAddress> seeds) {
+            this.seeds = Set.copyOf(seeds);
+        }
+
+        @Override
+        public List<NodeAddress> nodes() {
+            Set<NodeAddress> nodes = new LinkedHashSet<>();
+            for (ClusterNode node : cluster.latest().topology().nodes()) {
+                NodeAddress reachable =
+                        assembler.known().reachable(node.id(), node.address()).withoutBus();
+                if (isReachable(node)) {
+                    nodes.add(reachable);
+                }
+            }
+            nodes.addAll(servers(seeds));
+            return List.copyOf(nodes);
+        }
+
+        @Override
+        public AddressMap routes() {
+            return assembler.known();
+        }
+
+        @Override
+        public void reachedAt(AddressMap.Entry way) {
+            assembler.learn(way);
+        }
+
+        @Override
+        public void alsoPoll(List<NodeAddress> replicas) {
+            unlisted.addAll(replicas);
+        }
+
+        @Override
+        public SentinelReports sentinels() {
+            return watch.latest();
+        }
+
+        @Override
+        public Map<NodeId, String> hosts() {
+            return Map.of();
+        }
+
+        @Override
+        public String hostOf(NodeAddress address) {
+            return address.host();
+        }
+
+        @Override
+        public Optional<Path> ownFolder() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void refresh() {
+            RemoteSession.this.refresh();
+        }
+    }
+
+    private void onSnapshot(DeploymentSnapshot snapshot) {
+        // a few lines, and only when something has happened
+        events.ifPresent(log -> log.add(timeline(), snapshot));
+        if (watches.compareAndSet(false, true)) {
+            // now it is known whether the seeds are servers
+            watch.start();
+        }
+        Optional<ClusterNode> member =
+                snapshot.topology().nodes().stream().filter(this::isReachable).findFirst();
+        if (member.isPresent() && askedPermissions.compareAndSet(false, true)) {
+            NodeAddress address =
+                    assembler.known().reachable(member.get().id(), member.get().address());
+            new PermissionCheck(gateway.forPolling(), address).missing().whenComplete((found, failure) -> {
+                if (found != null) {
+                    missing = found;
+                }
+            });
+        }
+    }
+
+    private boolean isReachable(ClusterNode node) {
+        return cluster.latest().answers(node.id());
+    }
+}

@@ -1,0 +1,110 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.observe.NodeLocations;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Looks for nodes that are not reached where they say: on the seeds' hosts, at the port they announce, at the distance at which others
+ * were found, and at the ports beside the seeds', which is how containers are usually published. Only a node with the expected id counts. A
+ * server there may belong to others: it gets the password only as one that a single server lists.
+ */
+public final class AddressGuess {
+    private static final int MAX_TRIES = 64;
+    private static final int LARGEST_PORT = 65_535;
+
+    private final ClusterGateway gateway;
+    private final List<NodeAddress> seeds;
+
+    /** @param gateway whose addresses are reachable ones */
+    public AddressGuess(ClusterGateway gateway, List<NodeAddress> seeds) {
+        this.gateway = gateway;
+        this.seeds = seeds;
+    }
+
+    /** Looks for members that were found nowhere. Blocks. */
+    public NodeLocations complete(NodeLocations known) {
+        return known.with(find(known.members(), known.found()));
+    }
+
+    private Map<NodeId, NodeAddress> find(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAddress> found) {
+        Set<NodeId> sought = new LinkedHashSet<>(members.keySet());
+        sought.removeAll(found.keySet());
+        if (sought.isEmpty() || found.isEmpty()) {
+            return Map.of();
+        }
+        List<NodeAddress> tried = candidates(members, found, sought).stream()
+                .filter(candidate -> !found.containsValue(candidate))
+                .limit(MAX_TRIES)
+                .toList();
+        gateway.guessed(tried, true);
+        Map<NodeId, NodeAddress> guessed = new LinkedHashMap<>();
+        NodeQueries.each(tried, address -> idAt(address, sought))
+                .forEach((address, id) -> id.ifPresent(known -> guessed.put(known, address)));
+        return guessed;
+    }
+
+    private Set<NodeAddress> candidates(
+            Map<NodeId, ClusterNode> members, Map<NodeId, NodeAddress> found, Set<NodeId> sought) {
+        Set<NodeAddress> candidates = new LinkedHashSet<>();
+        Set<Integer> distances = new LinkedHashSet<>(Set.of(0));
+        found.forEach((id, address) -> {
+            ClusterNode member = members.get(id);
+            if (member != null) {
+                distances.add(address.port() - member.address().port());
+            }
+        });
+        Set<String> hosts = new LinkedHashSet<>();
+        seeds.forEach(seed -> hosts.add(seed.host()));
+        for (String host : hosts) {
+            for (NodeId id : sought) {
+                int announced =
+                        Objects.requireNonNull(members.get(id)).address().port();
+                distances.forEach(distance -> add(candidates, host, announced + distance));
+            }
+        }
+        for (int step = 1; step < members.size(); step++) {
+            for (NodeAddress seed : seeds) {
+                add(candidates, seed.host(), seed.port() + step);
+                add(candidates, seed.host(), seed.port() - step);
+            }
+        }
+        return candidates;
+    }
+
+    private static void add(Set<NodeAddress> candidates, String host, int port) {
+        if (port > 0 && port <= LARGEST_PORT) {
+            candidates.add(new NodeAddress(host, port, 0));
+        }
+    }
+
+    /** Which of the sought nodes is there. Its list shows that it belongs to the others. */
+    private CompletionStage<Optional<NodeId>> idAt(NodeAddress address, Set<NodeId> sought) {
+        return gateway.send(address, NodeCommand.of("CLUSTER", "NODES"))
+                .thenApply(reply -> {
+                    ClusterTopology view =
+                            reply.text().map(ClusterNodesParser::parse).orElse(ClusterTopology.EMPTY);
+                    Optional<NodeId> id = view.nodes().stream()
+                            .filter(node -> node.has(NodeFlag.MYSELF) && sought.contains(node.id()))
+                            .findFirst()
+                            .map(ClusterNode::id);
+                    id.ifPresent(known -> gateway.heard(address, view, Set.of()));
+                    return id;
+                })
+                .exceptionally(nonsense -> Optional.empty());
+    }
+}

@@ -1,0 +1,244 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.ClientConnection;
+import org.clusterarium.model.investigate.HotKey;
+import org.clusterarium.model.investigate.HotKeySearch;
+import org.clusterarium.model.investigate.HotKeys;
+import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.RequestSample;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Finds the keys that clients use most. This costs the servers time, so the connection must be in operate mode, and a person must have agreed. Blocks.
+ */
+final class HotKeyFinder {
+    private static final NodeCommand GET = NodeCommand.of("HOTKEYS", "GET");
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final NodeCommand POLICY = NodeCommand.of("INFO", "memory");
+
+    private final NodeInvestigator questions;
+    private final WorkGateway gateway;
+    private final List<NodeAddress> nodes;
+
+    HotKeyFinder(NodeInvestigator questions, WorkGateway gateway, List<NodeAddress> nodes) {
+        this.questions = questions;
+        this.gateway = gateway;
+        this.nodes = nodes;
+    }
+
+    /** The way that costs the servers least, of those that all of them know. */
+    HotKeys.Method way() {
+        Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
+                .filter(replies -> replies.getFirst().answered())
+                .toList();
+        if (answers.stream().allMatch(replies -> replies.getFirst().isOk())) {
+            return HotKeys.Method.HOTKEYS;
+        }
+        boolean isFrequencyKnown = answers.stream()
+                .allMatch(replies -> InfoReply.of(replies.getLast())
+                        .text("maxmemory_policy")
+                        .filter(policy -> policy.contains("lfu"))
+                        .isPresent());
+        return isFrequencyKnown ? HotKeys.Method.FREQUENCY : HotKeys.Method.MONITOR;
+    }
+
+    HotKeys find(HotKeySearch search) {
+        List<HotKey> keys = switch (search.way()) {
+            case HOTKEYS -> counted(search);
+            case FREQUENCY -> rated(search);
+            case MONITOR -> requested(search);
+        };
+        return new HotKeys(search.way(), keys);
+    }
+
+    private List<HotKey> counted(HotKeySearch search) {
+        List<NodeCommand> start = List.of(NodeCommand.of(
+                "HOTKEYS",
+                "START",
+                "METRICS",
+                "2",
+                "CPU",
+                "NET",
+                "COUNT",
+                HotKeys.MAX,
+                // ends by itself if this program does not end it
+                "DURATION",
+                search.most().toSeconds() + 1));
+        Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
+        Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
+        // where another user has begun before, the answer is what was counted since then
+        replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Error no && !no.forbidsCommand());
+        Set<NodeAddress> begun = questions.useful(start, replies).keySet();
+        waitFor(search);
+        List<NodeAddress> counting = new ArrayList<>(nodes);
+        replies.keySet().stream().filter(node -> !begun.contains(node)).forEach(counting::remove);
+        List<HotKey> keys = new ArrayList<>();
+        Map<NodeAddress, List<NodeReply>> counted = new LinkedHashMap<>(questions.ask(counting, List.of(GET)));
+        Map<NodeAddress, List<NodeReply>> after = questions.replies(counting, List.of(WireTraffic.QUESTION));
+        // a replica that has served no read has only counted the writes of its master
+        questions.replies(begun, List.of(NodeCommand.of("ROLE"))).forEach((node, role) -> {
+            if (role.getFirst().items().contains(NodeReply.Text.of("slave"))
+                    && reads(before, node) == reads(after, node)) {
+                counted.remove(node);
+            }
+        });
+        counted.forEach((node, reply) -> {
+            List<HotKey> told = HotKey.parse(node, reply.getFirst());
+            long bytes = told.stream().mapToLong(HotKey::networkBytes).sum();
+            boolean isWrong = begun.contains(node)
+                    && wire(before, node)
+                            .overstatement(wire(after, node), bytes)
+                            .isPresent();
+            keys.addAll(
+                    isWrong
+                            ? told.stream()
+                                    .filter(key -> key.load() > 0)
+                                    .map(HotKey::withoutNetworkBytes)
+                                    .toList()
+                            : told);
+        });
+        questions.replies(begun, List.of(NodeCommand.of("HOTKEYS", "STOP"), NodeCommand.of("HOTKEYS", "RESET")));
+        return keys;
+    }
+
+    private static long reads(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
+        InfoReply stats = InfoReply.of(
+                replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
+        return stats.number("keyspace_hits").orElse(0)
+                + stats.number("keyspace_misses").orElse(0);
+    }
+
+    private static WireTraffic wire(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
+        return WireTraffic.of(
+                replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
+    }
+
+    /** Until the search is stopped, at most so long. */
+    private void waitFor(HotKeySearch search) {
+        long until = System.nanoTime() + search.most().toNanos();
+        while (!search.isStopped().getAsBoolean() && System.nanoTime() < until) {
+            LockSupport.parkNanos(STEP_NANOS);
+        }
+    }
+
+    private List<HotKey> rated(HotKeySearch search) {
+        return onEach(NodeCommand.of("SCAN"), node -> {
+            FrequencyScan scan = new FrequencyScan(gateway.forPolling(), node);
+            NodeReply reply = scan.run(search.isStopped());
+            return new Part(reply, scan.keys());
+        });
+    }
+
+    private List<HotKey> requested(HotKeySearch search) {
+        KeyPlaces places = questions.ask(nodes.subList(0, 1), List.of(KeyPlaces.QUESTION)).values().stream()
+                .map(replies -> KeyPlaces.parse(replies.getFirst()))
+                .findFirst()
+                .orElse(KeyPlaces.NONE);
+        Map<NodeAddress, List<ClientConnection>> clients = questions.connections();
+        return onEach(NodeCommand.of("MONITOR"), node -> {
+            RequestSample sample = new RequestSample(places, HotKeySearch.ENOUGH);
+            long began = System.nanoTime();
+            NodeReply reply = gateway.monitor(
+                    node,
+                    search.most(),
+                    (bytes, length) -> !search.isStopped().getAsBoolean() && sample.take(bytes, length));
+            return new Part(
+                    reply,
+                    HotKey.of(
+                            node,
+                            sample,
+                            Duration.ofNanos(System.nanoTime() - began),
+                            clients.getOrDefault(node, List.of())));
+        });
+    }
+
+    /** @param reply that tells whether the node did what was asked */
+    private record Part(NodeReply reply, List<HotKey> keys) {}
+
+    private List<HotKey> onEach(NodeCommand question, Function<NodeAddress, Part> work) {
+        Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
+        List<HotKey> keys = new ArrayList<>();
+        NodeQueries.each(
+                        nodes,
+                        node -> CompletableFuture.supplyAsync(() -> work.apply(node), Thread::startVirtualThread))
+                .forEach((node, part) -> {
+                    replies.put(node, List.of(part.reply()));
+                    keys.addAll(part.keys());
+                });
+        questions.useful(List.of(question), replies);
+        return keys;
+    }
+
+    /** Asks a node how often each of its keys is used. Blocks. Reads database 0, as {@code redis-cli --hotkeys} does. */
+    static final class FrequencyScan {
+        private static final String AT_ONCE = "500";
+        /** Times as long as the questions took: others have the server for so much of the time. */
+        private static final int REST = 4;
+
+        private final ClusterGateway gateway;
+        private final NodeAddress node;
+        private final PriorityQueue<HotKey> most = new PriorityQueue<>(Comparator.comparingLong(HotKey::load));
+
+        FrequencyScan(ClusterGateway gateway, NodeAddress node) {
+            this.gateway = gateway;
+            this.node = node;
+        }
+
+        /** Returns the last answer, which is an error if the node did not let us look at all keys. */
+        NodeReply run(BooleanSupplier isStopped) {
+            String cursor = "0";
+            NodeReply answer;
+            do {
+                long began = System.nanoTime();
+                answer = gateway.ask(node, NodeCommand.of("SCAN", cursor, "COUNT", AT_ONCE));
+                if (!(answer instanceof NodeReply.Array page && page.items().size() == 2)) {
+                    return answer;
+                }
+                cursor = page.items().getFirst().name().orElse("0");
+                rate(page.items().getLast().texts());
+                LockSupport.parkNanos(REST * (System.nanoTime() - began));
+            } while (!cursor.equals("0") && !isStopped.getAsBoolean());
+            return answer;
+        }
+
+        private void rate(List<byte[]> names) {
+            List<NodeCommand> questions = names.stream()
+                    .map(name -> NodeCommand.ofKey("OBJECT FREQ", name))
+                    .toList();
+            List<NodeReply> frequencies =
+                    gateway.sendAll(node, questions).toCompletableFuture().join();
+            for (int i = 0; i < frequencies.size(); i++) {
+                // keys that are gone meanwhile have none
+                if (frequencies.get(i) instanceof NodeReply.Int frequency) {
+                    most.add(HotKey.of(node, questions.get(i).text(2), frequency.value()));
+                    if (most.size() > HotKeys.MAX) {
+                        most.remove();
+                    }
+                }
+            }
+        }
+
+        List<HotKey> keys() {
+            return new ArrayList<>(most);
+        }
+    }
+}

@@ -1,0 +1,368 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.Figures;
+import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ReplicaLogin;
+import org.clusterarium.model.check.ReplicaSettingCheck;
+import org.clusterarium.model.check.WriteCheck;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.MigrationUsers;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotLoad;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Adds to a {@link Survey} what checks and plans need: the configuration of the nodes, and what their slots hold. Blocks, and asks all nodes in parallel. */
+public final class Inspector {
+    private final ClusterGateway watcher;
+    private final AddressMap routes;
+    private final LongSupplier nowMicros;
+    private final NodeTroubles troubles;
+    private final NodeQueries questions;
+    private final AtomicInteger nodesDone = new AtomicInteger();
+    private final AtomicLong asked = new AtomicLong();
+    private SentinelReports sentinels = SentinelReports.EMPTY;
+    private SurveyProgress progress = SurveyProgress.NONE;
+    private volatile int nodes;
+
+    /**
+     * @param watcher whose addresses are reachable ones; not closed by this
+     * @param nowMicros the deployment's clock
+     */
+    public Inspector(ClusterGateway watcher, AddressMap routes, LongSupplier nowMicros) {
+        this.watcher = watcher;
+        this.routes = routes;
+        this.nowMicros = nowMicros;
+        this.troubles = new NodeTroubles(nowMicros);
+        this.questions = new NodeQueries(watcher, troubles, RequestPace.FREE, this::asking);
+    }
+
+    /** Adds what the Sentinels say that watch the masters. */
+    public Inspector watchedBy(SentinelReports reports) {
+        sentinels = reports;
+        return this;
+    }
+
+    /** Tells how far the look is, and ends it with a {@link CancellationException} when its result is not wanted any more. */
+    public Inspector followedBy(SurveyProgress follower) {
+        progress = follower;
+        return this;
+    }
+
+    private void asking(int questionsMore) {
+        if (!progress.isWanted()) {
+            throw new CancellationException("The look was called off");
+        }
+        progress.reached(new SurveyProgress.Counts(nodesDone.get(), nodes, asked.addAndGet(questionsMore)));
+    }
+
+    /**
+     * Looks at all nodes that can be found.
+     *
+     * @param seeds reachable addresses
+     * @param hosts what dies together, as far as it is known
+     * @param measures to be taken of slots
+     * @throws IllegalStateException if no node answers
+     */
+    public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
+        return of(NodeObservation.inGroups(new Survey(questions, routes).of(seeds), sentinels), hosts, measures);
+    }
+
+    /** Surveys nodes that have just been found. */
+    public ClusterSurvey of(List<NodeObservation> answers, Map<NodeId, String> hosts, Set<Measure> measures) {
+        List<NodeView> views = MemberViews.of(answers);
+        if (views.isEmpty()) {
+            boolean isLockedOut =
+                    troubles.now().stream().anyMatch(trouble -> trouble.kind().isOfLogin());
+            throw new RefusedException(isLockedOut ? PlanObstacle.NO_LOGIN : PlanObstacle.NO_NODE_ANSWERS);
+        }
+        ClusterTopology merged = MergedView.of(views);
+        SlotSet inQuestion = merged.has(Capability.SLOTS)
+                ? SlotHoldings.slotsInQuestion(views).plus(disputed(views, merged))
+                : SlotSet.EMPTY;
+        nodes = answers.size();
+        List<Details> details = details(answers, answer -> {
+            Details told = look(answer, merged, inQuestion, measures);
+            progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, asked.get()));
+            return told;
+        });
+        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, Long> epochs = new TreeMap<>();
+        Map<NodeId, Map<String, String>> configuration = new TreeMap<>();
+        Map<Integer, Map<NodeId, Long>> holdings = new TreeMap<>();
+        Set<NodeId> silent = new TreeSet<>();
+        for (Details one : details) {
+            facts.put(one.node(), one.facts());
+            epochs.put(one.node(), one.currentEpoch());
+            configuration.put(one.node(), one.configuration());
+            one.held()
+                    .ifPresentOrElse(
+                            held -> held.forEach(
+                                    (slot, keys) -> holdings.computeIfAbsent(slot, unseen -> new TreeMap<>())
+                                            .put(one.node(), keys)),
+                            () -> silent.add(one.node()));
+        }
+        return new ClusterSurvey(
+                        nowMicros.getAsLong(),
+                        new ClusterObservation(views, hosts, facts, epochs, configuration),
+                        new ClusterPicture(merged, hosts, facts, figures(merged, details)),
+                        new SlotHoldings(holdings, silent),
+                        troubles.now())
+                .with(sentinels.isEmpty() ? sentinels : sentinels.with(trials(answers, facts)));
+    }
+
+    /** Whether the servers would obey the Sentinels, and which of them hold no data. */
+    private Map<NodeId, OrderTrial> trials(List<NodeObservation> answers, Map<NodeId, NodeFacts> facts) {
+        Map<NodeAddress, OrderTrial> asked = SentinelTrials.ask(
+                watcher, answers.stream().map(NodeObservation::address).toList());
+        Map<NodeId, OrderTrial> trials = new TreeMap<>();
+        for (NodeObservation answer : answers) {
+            NodeInfo info = answer.info();
+            NodeFacts master = facts.getOrDefault(AddressId.of(info.masterAddress()), NodeFacts.UNKNOWN);
+            boolean isEmpty = !info.master() && !info.masterLinkUp() && info.keys() == 0 && master.keys() > 0;
+            OrderTrial trial = asked.getOrDefault(answer.address(), OrderTrial.FINE);
+            answer.id()
+                    .ifPresent(id ->
+                            trials.put(id, new OrderTrial(trial.user(), trial.denied(), trial.missing(), isEmpty)));
+        }
+        return trials;
+    }
+
+    /**
+     * What one node told besides its view.
+     *
+     * @param held keys of slots in question, and of others if it has more keys than its own slots; empty if it does not tell
+     */
+    private record Details(
+            NodeId node,
+            NodeFacts facts,
+            long currentEpoch,
+            Map<String, String> configuration,
+            Figures figures,
+            Optional<Map<Integer, Long>> held) {}
+
+    private static List<Details> details(List<NodeObservation> answers, Function<NodeObservation, Details> look) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<Details>> underWay = answers.stream()
+                    .filter(answer -> answer.id().isPresent())
+                    .map(answer -> CompletableFuture.supplyAsync(() -> look.apply(answer), threads))
+                    .toList();
+            return underWay.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException failed) {
+            throw Failures.cause(failed) instanceof RefusedException refused ? refused : failed;
+        }
+    }
+
+    private Details look(NodeObservation answer, ClusterTopology merged, SlotSet inQuestion, Set<Measure> measures) {
+        NodeId id = answer.id().orElseThrow();
+        Map<String, String> configuration = configuration(answer);
+        SlotSet owned = merged.slotsOf(id);
+
+        boolean isMaster = answer.self().filter(ClusterNode::isMaster).isPresent();
+        boolean isEmpty = answer.info().keys() == 0 && !answer.info().version().isEmpty();
+        Figures figures = owned.isEmpty() || measures.isEmpty()
+                ? Figures.NONE
+                : new SlotMeasurement(questions, answer.address(), owned).take(measures, TrafficSample.LIVE);
+        boolean hasStrays =
+                merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && holdsMore(answer, owned, figures);
+        SlotSet toCount = hasStrays ? SlotSet.ALL.minus(owned).plus(inQuestion) : inQuestion;
+        boolean mayHold = isMaster && !isEmpty && !toCount.isEmpty();
+        boolean hidesKeys = isMaster
+                && !isEmpty
+                && !owned.isEmpty()
+                && measures.contains(Measure.KEYS)
+                && figures.keys().isEmpty();
+
+        return new Details(
+                id,
+                facts(answer, merged, configuration),
+                answer.cluster().currentEpoch(),
+                configuration,
+                figures,
+                hidesKeys
+                        ? Optional.empty()
+                        : mayHold
+                                ? new SlotMeasurement(questions, answer.address(), owned).count(toCount)
+                                : Optional.of(Map.of()));
+    }
+
+    private NodeFacts facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
+        ClusterNode self = answer.self().orElseThrow();
+        NodeAddress node = answer.address();
+        boolean replicasHoldSlotsOpen = merged.replicasOf(self.id()).stream()
+                .anyMatch(replica -> !replica.openSlots().isEmpty());
+        Optional<ReportedVersion> ofClusterMaster = ReportedVersion.named(
+                        answer.info().version())
+                .filter(any -> self.isMaster() && merged.has(Capability.SLOTS));
+        return answer.facts()
+                .closer(
+                        number(configuration.getOrDefault("maxmemory", "")),
+                        replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(questions, node),
+                        self.isMaster()
+                                ? MasterProbes.obstacles(questions, answer)
+                                : answer.info().obstacles(),
+                        WriteCheck.wantedReplicas(configuration),
+                        ofClusterMaster
+                                .map(version -> MasterProbes.hiddenKeys(questions, node, self, version))
+                                .orElse(0L),
+                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version)));
+    }
+
+    /** Whether a node has keys that are in none of its slots. */
+    private static boolean holdsMore(NodeObservation answer, SlotSet owned, Figures figures) {
+        long counted = figures.keys().orElse(Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        boolean isCounted = owned.isEmpty() || figures.keys().isPresent();
+        return isCounted && answer.info().keys() > counted;
+    }
+
+    private Map<String, String> configuration(NodeObservation server) {
+        NodeAddress node = server.address();
+        Map<String, String> configuration = new LinkedHashMap<>();
+        for (NodeReply reply : configGet(server)) {
+            if (reply.items().size() % 2 == 0) {
+                reply.fields().forEach((name, value) -> value.name().ifPresent(text -> configuration.put(name, text)));
+            }
+        }
+        // both need the same rights, and each refusal is noted in the server's ACL LOG
+        if (!configuration.isEmpty()) {
+            List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).stream()
+                    .flatMap(reply -> reply.items().stream())
+                    .flatMap(user -> user.name().stream())
+                    .toList();
+            if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {
+                configuration.put(
+                        WriteCheck.READ_ONLY_AND_WRITTEN,
+                        Boolean.toString(MasterProbes.hasDeniedWrites(questions, node)));
+            }
+            String users = all.stream()
+                    // a migration creates its users again after a failover
+                    .filter(user -> !MigrationUsers.contains(user))
+                    .collect(Collectors.joining(" "));
+            if (!users.isEmpty()) {
+                configuration.put(ConfigurationCheck.USERS, users);
+            }
+            configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.QUESTIONS)));
+        }
+        return configuration;
+    }
+
+    /** Servers before 7.0 take only one parameter at a time. So do some that only report a newer version. */
+    private List<NodeReply> configGet(NodeObservation server) {
+        List<String> parameters = Stream.concat(
+                        ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
+                .toList();
+        if (ReportedVersion.named(server.info().version())
+                .filter(version -> version.isAtLeast(7, 0))
+                .isPresent()) {
+            String[] words =
+                    Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
+            List<NodeReply> replies = questions.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
+            if (replies.stream()
+                    .noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {
+                return replies;
+            }
+        }
+        return questions.ask(
+                server.address(),
+                parameters.stream()
+                        .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
+                        .toList());
+    }
+
+    private static long number(String text) {
+        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    /** Slots with other owners in some views than the owners say themselves. */
+    private static SlotSet disputed(List<NodeView> views, ClusterTopology merged) {
+        Map<NodeId, ClusterNode> known = merged.byId();
+        SlotSet disputed = SlotSet.EMPTY;
+        for (NodeView view : views) {
+            for (ClusterNode node : view.topology().nodes()) {
+                ClusterNode itself = known.get(node.id());
+                if (itself != null && !node.slots().equals(itself.slots())) {
+                    disputed = disputed.plus(node.slots().minus(itself.slots()));
+                }
+            }
+        }
+        return disputed;
+    }
+
+    private static SlotFigures figures(ClusterTopology merged, List<Details> details) {
+        List<Figures> ofOwners = new ArrayList<>();
+        for (ClusterNode node : merged.masters()) {
+            if (!node.slots().isEmpty()) {
+                ofOwners.add(details.stream()
+                        .filter(one -> one.node().equals(node.id()))
+                        .map(Details::figures)
+                        .findFirst()
+                        .orElse(Figures.NONE));
+            }
+        }
+        return new SlotFigures(
+                load(ofOwners, Figures::keys), load(ofOwners, Figures::bytes), load(ofOwners, Figures::traffic));
+    }
+
+    /** Empty unless every owner told: a node that seems empty would be given what it has no room for. */
+    private static Optional<SlotLoad> load(List<Figures> all, Function<Figures, Optional<Map<Integer, Long>>> which) {
+        long[] perSlot = new long[HashSlot.COUNT];
+        for (Figures one : all) {
+            Optional<Map<Integer, Long>> told = which.apply(one);
+            if (told.isEmpty()) {
+                return Optional.empty();
+            }
+            told.get().forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT));
+        }
+        return all.isEmpty() ? Optional.empty() : Optional.of(SlotLoad.of(perSlot));
+    }
+}

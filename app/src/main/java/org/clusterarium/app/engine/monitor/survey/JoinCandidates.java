@@ -1,0 +1,206 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks servers that are no members whether they could become some: redis-cli's conditions ({@code redis-cli.c}, clusterManagerNodeIsEmpty).
+ * Blocks.
+ */
+public final class JoinCandidates {
+    private static final Pattern ARRIVAL = Pattern.compile("\\bladdr=\\[?([0-9a-fA-F.:]+)]?:[0-9]+\\b");
+
+    private final ClusterGateway watcher;
+    private final AddressMap routes;
+    private final Consumer<AddressMap.Entry> found;
+
+    /**
+     * @param watcher whose addresses are reachable ones
+     * @param found told where a server is reached that the cluster will know by another address
+     */
+    public JoinCandidates(ClusterGateway watcher, AddressMap routes, Consumer<AddressMap.Entry> found) {
+        this.watcher = watcher;
+        this.routes = routes;
+        this.found = found;
+    }
+
+    /**
+     * The nodes of a cluster to be know nothing of each other: each is asked by itself.
+     *
+     * @throws RefusedException if one is not the empty node that the plan was made for
+     */
+    public void requireEmpty(Plan plan) {
+        for (PlannedNode node : plan.nodes()) {
+            if (!ask(routes.reachable(node.address()), known -> node.host())
+                    .id()
+                    .equals(node.id())) {
+                throw new RefusedException(
+                        PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+            }
+        }
+    }
+
+    /** The server as a plan needs it that lets it join the others, for the reasons of {@link #ask(NodeAddress, Function)}. */
+    public EmptyNode ask(ClusterTopology others, NodeAddress address, Function<NodeAddress, String> hostOf) {
+        return others.has(Capability.BUS) ? ask(address, hostOf) : askServer(address, hostOf);
+    }
+
+    /**
+     * A node of a cluster as a plan needs it.
+     *
+     * @param address where it is reached
+     * @param hostOf what dies together with the server at an address of the cluster's network
+     * @throws RefusedException if it does not answer, is no cluster node, knows other nodes, owns slots or holds keys
+     */
+    public EmptyNode ask(NodeAddress address, Function<NodeAddress, String> hostOf) {
+        String where = address.hostAndPort();
+        ClusterNode self = lonely(where, view(address, where));
+        if (!self.slots().isEmpty()) {
+            throw new RefusedException(PlanObstacle.HAS_SLOTS, where);
+        }
+        NodeReply size = reply(address, "DBSIZE");
+        if (!(size instanceof NodeReply.Int keys)) {
+            throw tellsNothing(where, size);
+        }
+        if (keys.value() > 0) {
+            throw new RefusedException(PlanObstacle.NOT_EMPTY, where, keys.value());
+        }
+        return newcomer(address, self, hostOf);
+    }
+
+    /**
+     * A node that may have slots and keys, as one that was started with its data, but without its {@code nodes.conf}.
+     *
+     * @throws RefusedException if it does not answer, is no cluster node or knows other nodes
+     */
+    public EmptyNode askReturning(NodeAddress address, Function<NodeAddress, String> hostOf) {
+        String where = address.hostAndPort();
+        return newcomer(address, lonely(where, view(address, where)), hostOf);
+    }
+
+    private EmptyNode newcomer(NodeAddress address, ClusterNode self, Function<NodeAddress, String> hostOf) {
+        String where = address.hostAndPort();
+        NodeAddress known = announced(address, self.address());
+        if (!known.hostAndPort().equals(where)) {
+            found.accept(new AddressMap.Entry(Optional.of(self.id()), known, address.withoutBus()));
+        }
+        return new EmptyNode(self.id(), known, hostOf.apply(known));
+    }
+
+    /**
+     * As {@link #ask(NodeAddress, Function)}, for servers outside a cluster.
+     *
+     * @throws RefusedException if it does not answer, is a cluster node, has a master or replicas, or holds keys
+     */
+    private EmptyNode askServer(NodeAddress address, Function<NodeAddress, String> hostOf) {
+        String where = address.hostAndPort();
+        NodeReply told = reply(address, "INFO");
+        if (told instanceof NodeReply.Unreachable lost) {
+            throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
+        }
+        InfoReply info = InfoReply.parse(told.text().orElseThrow(() -> tellsNothing(where, told)));
+        NodeInfo figures = NodeInfo.of(info);
+        if (info.number("cluster_enabled").orElse(0) != 0) {
+            throw new RefusedException(PlanObstacle.IS_CLUSTER_NODE, where);
+        }
+        if (!figures.master() || !figures.replicas().isEmpty()) {
+            throw new RefusedException(PlanObstacle.HAS_COMPANY, where);
+        }
+        if (figures.keys() > 0) {
+            throw new RefusedException(PlanObstacle.NOT_EMPTY, where, figures.keys());
+        }
+        NodeAddress known = routes.announced(address).withoutBus();
+        return new EmptyNode(AddressId.of(known), known, hostOf.apply(known));
+    }
+
+    private ClusterTopology view(NodeAddress address, String where) {
+        NodeReply nodes = reply(address, "CLUSTER", "NODES");
+        if (nodes instanceof NodeReply.Unreachable lost) {
+            throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
+        }
+        if (nodes instanceof NodeReply.Error failure && failure.message().contains(NodeReader.CLUSTER_DISABLED)) {
+            throw new RefusedException(PlanObstacle.NO_CLUSTER_NODE, where);
+        }
+        try {
+            return ClusterNodesParser.parse(nodes.text().orElseThrow(() -> tellsNothing(where, nodes)));
+        } catch (MalformedReplyException e) {
+            throw new RefusedException(PlanObstacle.UNREADABLE, where, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static RefusedException tellsNothing(String where, NodeReply reply) {
+        String said = reply.complaint();
+        return switch (TroubleKind.ofError(said)) {
+            case PASSWORD_NEEDED, WRONG_PASSWORD, PASSWORD_NOT_WANTED ->
+                new RefusedException(PlanObstacle.LOGS_IN_OTHERWISE, where);
+            default -> new RefusedException(PlanObstacle.TELLS_NOTHING, where, said);
+        };
+    }
+
+    private static ClusterNode lonely(String where, ClusterTopology view) {
+        ClusterNode self =
+                view.myself().orElseThrow(() -> new RefusedException(PlanObstacle.TELLS_NOTHING, where, "MYSELF"));
+        if (view.nodes().size() > 1) {
+            throw new RefusedException(PlanObstacle.KNOWS_OTHERS, where);
+        }
+        return self;
+    }
+
+    /**
+     * The address by which the cluster will know the server: what it is told to announce, or else, as a node learns it itself when it meets
+     * others, the one at which connections arrive.
+     */
+    private NodeAddress announced(NodeAddress address, NodeAddress self) {
+        NodeAddress mapped = routes.announced(address);
+        if (!mapped.hostAndPort().equals(address.hostAndPort())) {
+            return new NodeAddress(mapped.host(), mapped.port(), self.busPort());
+        }
+        int port = self.port() > 0 ? self.port() : address.port();
+        String host = configuredHost(address).or(() -> arrival(address)).orElse(address.host());
+        return self.busPort() > 0 ? new NodeAddress(host, port, self.busPort()) : NodeAddress.of(host, port);
+    }
+
+    private Optional<String> configuredHost(NodeAddress address) {
+        NodeReply reply = reply(address, "CONFIG", "GET", "cluster-announce-ip");
+        return reply instanceof NodeReply.Array pair && pair.items().size() == 2
+                ? pair.items().get(1).text().filter(host -> !host.isEmpty())
+                : Optional.empty();
+    }
+
+    /** A loopback address is useless for other nodes, unless all are on this machine. */
+    private Optional<String> arrival(NodeAddress address) {
+        return reply(address, "CLIENT", "INFO")
+                .text()
+                .map(ARRIVAL::matcher)
+                .filter(Matcher::find)
+                .map(matcher -> matcher.group(1))
+                .filter(host -> NodeAddress.isLoopback(address.host()) || !NodeAddress.isLoopback(host));
+    }
+
+    private NodeReply reply(NodeAddress address, String name, String... arguments) {
+        return watcher.ask(address, NodeCommand.of(name, arguments));
+    }
+}

@@ -1,0 +1,99 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * The format in which a server sends and takes keys, as it tells itself.
+ *
+ * @param version that it reports
+ * @param dumped from the end of a dump; empty before Redis 7.0, and if this user may not ask
+ */
+public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions> dumped) {
+    /** Changes nothing and reads no key, but its answer ends like that of DUMP. */
+    public static final NodeCommand QUESTION = NodeCommand.of("FUNCTION", "DUMP");
+
+    /** The format of a server that has not answered. */
+    public static final KeyFormat UNKNOWN = new KeyFormat(Optional.empty(), Optional.empty());
+
+    /** @param dump the answer to {@link #QUESTION} */
+    public static KeyFormat of(InfoReply info, NodeReply dump) {
+        Optional<ReportedVersion> version = ReportedVersion.of(info);
+        // the Java node reads newer formats than it writes
+        boolean isOurs = version.filter(own -> own.product() == ReportedVersion.Product.CLUSTERARIUM)
+                .isPresent();
+        return new KeyFormat(
+                version,
+                dump instanceof NodeReply.Text payload && !isOurs
+                        ? RdbVersions.ofDump(payload.bytes())
+                        : Optional.empty());
+    }
+
+    /** Asks servers, and blocks. */
+    public static Map<NodeAddress, KeyFormat> ask(ClusterGateway gateway, List<NodeAddress> servers) {
+        return NodeQueries.each(
+                servers,
+                server -> gateway.sendAll(server, List.of(NodeCommand.of("INFO", "server"), QUESTION))
+                        .thenApply(replies -> of(InfoReply.of(replies.get(0)), replies.get(1)))
+                        .exceptionally(silent -> UNKNOWN));
+    }
+
+    /**
+     * Asks the servers, and blocks.
+     *
+     * @throws RefusedException naming the first target that cannot read keys of the source
+     */
+    public static void require(ClusterGateway gateway, NodeAddress source, List<NodeAddress> targets) {
+        Map<NodeAddress, KeyFormat> formats =
+                ask(gateway, Stream.concat(Stream.of(source), targets.stream()).toList());
+        KeyFormat writer = formats.getOrDefault(source, UNKNOWN);
+        for (NodeAddress target : targets) {
+            KeyFormat reader = formats.getOrDefault(target, UNKNOWN);
+            if (reader.cannotRead(writer, RdbVersions::takesKeysOf)) {
+                throw new RefusedException(
+                        PlanObstacle.KEYS_TOO_NEW,
+                        source.hostAndPort(),
+                        writer.name(),
+                        target.hostAndPort(),
+                        reader.name());
+            }
+        }
+    }
+
+    /** What the server has told, or else what its version is known to write. */
+    public Optional<RdbVersions> known() {
+        return dumped.or(() -> version.flatMap(RdbVersions::of));
+    }
+
+    /**
+     * Whether it is not proven that this server reads what the other one writes. False if one of them tells neither format nor version.
+     *
+     * @param reads compares the reader's format with the writer's
+     */
+    public boolean cannotRead(KeyFormat writer, BiPredicate<RdbVersions, RdbVersions> reads) {
+        if (known().isPresent() && writer.known().isPresent()) {
+            return !reads.test(known().get(), writer.known().get());
+        }
+        return version.flatMap(own -> writer.version.filter(other -> !RdbVersions.proves(own, other, reads)))
+                .isPresent();
+    }
+
+    /** Such as {@code Redis 8.8.0}, or {@code RDB 14} if the server hides its version. */
+    public String name() {
+        return version.map(ReportedVersion::toString)
+                .or(() -> dumped.map(format -> "RDB " + format.written()))
+                .orElse("?");
+    }
+}

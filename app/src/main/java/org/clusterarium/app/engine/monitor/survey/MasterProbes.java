@@ -1,0 +1,201 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.NodeFacts.RepeatedImport;
+import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Finds out what INFO does not show of a master, each by a few questions. Methods that ask the server block. */
+public final class MasterProbes {
+    private static final List<String> SLOT_MOVES = List.of("MIGRATION", "MIGRATESLOTS");
+
+    /** What to ask a server for {@link #slotMoveCommands}. */
+    public static final NodeCommand SLOT_MOVE_QUESTION = NodeCommand.of(
+            "COMMAND",
+            Stream.concat(
+                            Stream.of("INFO"),
+                            SLOT_MOVES.stream().map(name -> "cluster|" + name.toLowerCase(Locale.ROOT)))
+                    .toArray(String[]::new));
+
+    private static final NodeCommand SETSLOT_DOCS = NodeCommand.of("COMMAND", "DOCS", "cluster|setslot");
+
+    /** A target that is about to succeed has failed less often. */
+    private static final long MIN_ATTEMPTS = 3;
+
+    /** A blocked client whose last command is none of those that wait for data or for replicas. Modules let clients wait for their threads. */
+    static final Pattern PAUSED = Pattern.compile(
+            "(?m)^(?=.* flags=\\S*b)(?!.* cmd=(b[lrz]\\w+|xread\\w*|wait\\w*|migrate|debug|module|shutdown|client|\\w+\\.\\w+|(?i:vadd|vsim))\\b).* cmd=\\w");
+
+    /** Servers before 7.0 count all sub-commands of CLIENT as one. */
+    private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:");
+
+    /** Clients write and delete meanwhile: a difference that is not there in each of them is theirs. */
+    private static final int LOOKS = 3;
+
+    private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
+    private static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
+    /** While servers move slots by themselves, or delete what they gave away, keys are hidden on purpose. */
+    private static final List<String> AT_WORK =
+            List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
+
+    /** So long a refused write shows that a client still tries to write. */
+    private static final double DENIED_SECONDS = 60;
+
+    private MasterProbes() {}
+
+    /**
+     * How many keys a master counts, but shows in none of its slots ({@link KnownDefect#KEYS_HIDDEN}); 0 also if it does not tell.
+     *
+     * @param master as it describes itself
+     */
+    public static long hiddenKeys(
+            ClusterGateway gateway, NodeAddress address, ClusterNode master, ReportedVersion version) {
+        if (!KnownDefect.KEYS_HIDDEN.affects(version)) {
+            return 0;
+        }
+        long hidden = Long.MAX_VALUE;
+        for (int look = 0; look < LOOKS && hidden > 0; look++) {
+            hidden = Math.min(hidden, difference(gateway, address, master));
+        }
+        return hidden;
+    }
+
+    private static long difference(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
+        long before = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
+        if (before == 0) {
+            return 0;
+        }
+        SlotSet owned = master.slots();
+        Optional<Long> shown = owned.isEmpty()
+                ? Optional.of(0L)
+                : SlotStats.of(gateway.ask(address, SlotStats.question(owned)))
+                        .map(stats -> owned.stream()
+                                .mapToLong(slot -> stats.keys(slot).orElse(0))
+                                .sum());
+        long arriving = master.openSlots().stream()
+                .filter(open -> !owned.contains(open.slot()))
+                .map(open -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", open.slot()))
+                .mapToLong(count -> gateway.ask(address, count) instanceof NodeReply.Int keys ? keys.value() : 0)
+                .sum();
+        long after = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
+        return shown.isEmpty() || isAtWork(gateway, address)
+                ? 0
+                : Math.max(0, Math.min(before, after) - shown.get() - arriving);
+    }
+
+    private static boolean isAtWork(ClusterGateway gateway, NodeAddress address) {
+        InfoReply state = InfoReply.of(gateway.ask(address, STATE));
+        return AT_WORK.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
+    }
+
+    /** What keeps this master from taking writes. Most servers do not report a pause, and clients may also wait for data, as with BLPOP. */
+    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master) {
+        Set<WriteObstacle> known = master.info().obstacles();
+        if (known.contains(WriteObstacle.PAUSED) || known.contains(WriteObstacle.UNTOLD)) {
+            return known;
+        }
+        NodeAddress node = master.address();
+        boolean isPaused = known.contains(WriteObstacle.CLIENTS_WAIT) && has(questions, node, PAUSED, "CLIENT", "LIST")
+                || has(questions, node, PAUSED_ONCE, "INFO", "commandstats") && isHeldBack(questions, node);
+        if (!isPaused) {
+            return known;
+        }
+        Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
+        all.addAll(known);
+        return all;
+    }
+
+    /** Whether the ACL of a server has refused a command that writes within the last minute. False also if the server does not tell. */
+    static boolean hasDeniedWrites(NodeQueries questions, NodeAddress node) {
+        List<NodeCommand> aboutDenied = questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).stream()
+                .flatMap(reply -> reply.items().stream())
+                .map(NodeReply::fields)
+                .filter(entry -> field(entry, "reason").equals("command") && isRecent(field(entry, "age-seconds")))
+                .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
+                .toList();
+        // the flags of a command are the only list in its description that can hold this word
+        return questions.ask(node, aboutDenied).stream()
+                .flatMap(reply -> reply.items().stream())
+                .flatMap(description -> description.items().stream())
+                .anyMatch(part -> part.items().contains(NodeReply.Text.of("write")));
+    }
+
+    private static String field(Map<String, NodeReply> entry, String name) {
+        return entry.getOrDefault(name, new NodeReply.Nil()).name().orElse("");
+    }
+
+    private static boolean isRecent(String seconds) {
+        return seconds.matches("[0-9]+(\\.[0-9]+)?") && Double.parseDouble(seconds) < DENIED_SECONDS;
+    }
+
+    private static boolean has(NodeQueries questions, NodeAddress node, Pattern sign, String command, String argument) {
+        return questions.ask(node, List.of(NodeCommand.of(command, argument))).stream()
+                .anyMatch(reply -> sign.matcher(reply.text().orElse("")).find());
+    }
+
+    /** A pause of writes holds scripts back too, also one that only asks something. */
+    private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
+        return questions
+                        .askAside(node, AclRights.script("ping"))
+                        .exceptionally(refused -> NodeReply.Text.of(""))
+                        .toCompletableFuture()
+                        .join()
+                instanceof NodeReply.Nil;
+    }
+
+    /** The slot migration that this target repeats without end ({@link KnownDefect#IMPORT_REPEATED}). */
+    static Optional<RepeatedImport> repeatedImport(ClusterGateway gateway, NodeAddress node, ReportedVersion version) {
+        return KnownDefect.IMPORT_REPEATED.affects(version)
+                ? ServerTask.list(gateway.ask(node, NodeCommand.of("CLUSTER", "MIGRATION", "STATUS", "ALL"))).stream()
+                        .filter(task -> task.state() == ServerTask.State.RETRYING && task.retries() >= MIN_ATTEMPTS)
+                        .map(task -> new RepeatedImport(task.name(), task.slots(), task.retries(), task.message()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /**
+     * Whether a master passes SETSLOT on to its replicas (Valkey 8 and later), so that they know of open slots too. Such a server names a TIMEOUT in the
+     * description of the command. False also if the server does not tell.
+     */
+    static boolean sharesOpenSlots(NodeQueries questions, NodeAddress master) {
+        return questions.ask(master, List.of(SETSLOT_DOCS)).stream().anyMatch(MasterProbes::namesTimeout);
+    }
+
+    private static boolean namesTimeout(NodeReply reply) {
+        return reply instanceof NodeReply.Array several
+                ? several.items().stream().anyMatch(MasterProbes::namesTimeout)
+                : reply.text().filter("TIMEOUT"::equals).isPresent();
+    }
+
+    /** The sub-commands of CLUSTER by which a server moves slots itself: MIGRATION (Redis 8.4 and later), MIGRATESLOTS (Valkey 9 and later). */
+    public static Set<String> slotMoveCommands(NodeReply reply) {
+        Set<String> known = new TreeSet<>();
+        if (reply instanceof NodeReply.Array entries && entries.items().size() == SLOT_MOVES.size()) {
+            for (int i = 0; i < SLOT_MOVES.size(); i++) {
+                if (entries.items().get(i) instanceof NodeReply.Array) {
+                    known.add(SLOT_MOVES.get(i));
+                }
+            }
+        }
+        return known;
+    }
+}

@@ -1,0 +1,190 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks nodes many things, a few at a time; a listener hears the result of each question. Where the user may not ask the first one, the others stay
+ * unasked: the server notes each refusal in its ACL log, and counts it.
+ */
+public final class NodeQueries implements ClusterGateway {
+    /** Few enough that clients of the server hardly wait behind them, and that the poller still finds room at the gateway. */
+    private static final int AT_ONCE = 128;
+
+    private final ClusterGateway gateway;
+    private final ExchangeListener listener;
+    private final RequestPace pace;
+    private final IntConsumer asking;
+
+    /** @param gateway is not closed by this */
+    NodeQueries(ClusterGateway gateway, ExchangeListener listener) {
+        this(gateway, listener, RequestPace.FREE, questions -> {});
+    }
+
+    /**
+     * Makes queries that never leave faster than a pace.
+     *
+     * @param asking hears how many questions leave next, and may end the work by an exception
+     */
+    NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer asking) {
+        this.gateway = gateway;
+        this.listener = listener;
+        this.pace = pace;
+        this.asking = asking;
+    }
+
+    /** Begins the work for all nodes, then waits for each. The results are in the order of the nodes. */
+    public static <T> Map<NodeAddress, T> each(
+            Collection<NodeAddress> nodes, Function<NodeAddress, CompletionStage<T>> work) {
+        Map<NodeAddress, CompletionStage<T>> underWay = new LinkedHashMap<>();
+        nodes.forEach(node -> underWay.computeIfAbsent(node, work));
+        Map<NodeAddress, T> results = new LinkedHashMap<>();
+        underWay.forEach(
+                (node, result) -> results.put(node, result.toCompletableFuture().join()));
+        return results;
+    }
+
+    /** Blocks. The replies in order; fewer than questions if the node falls silent meanwhile, or this user may not ask. */
+    List<NodeReply> ask(NodeAddress node, List<NodeCommand> questions) {
+        return inGroups(questions, group -> {
+            List<CompletableFuture<NodeReply>> underWay = group.stream()
+                    .map(question -> send(node, question).toCompletableFuture())
+                    .toList();
+            return underWay.stream().map(CompletableFuture::join);
+        });
+    }
+
+    /** Asks a node in a database other than the first, and blocks. Each group of questions leaves in one piece. */
+    List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
+        return inGroups(questions, group -> sendAll(node, database, group).toCompletableFuture().join().stream());
+    }
+
+    /** @param answers to a group; none is asked for after one that did not come */
+    private List<NodeReply> inGroups(
+            List<NodeCommand> questions, Function<List<NodeCommand>, Stream<NodeReply>> answers) {
+        List<NodeReply> replies = new ArrayList<>();
+        int atOnce = Math.min(AT_ONCE, pace.atOnce());
+        while (replies.size() < questions.size()) {
+            int from = replies.size();
+            int to = from == 0 ? 1 : Math.min(questions.size(), from + atOnce);
+            List<NodeCommand> group = questions.subList(from, to);
+            pace.await(group.size());
+            asking.accept(group.size());
+            for (Iterator<NodeReply> told = answers.apply(group).iterator(); told.hasNext(); ) {
+                NodeReply reply = told.next();
+                if (!reply.answered()) {
+                    return replies;
+                }
+                replies.add(reply);
+                if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
+                    return replies;
+                }
+            }
+        }
+        return replies;
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return gateway.mode();
+    }
+
+    @Override
+    public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+        ExchangeListener.Exchange exchange = ExchangeListener.Exchange.look(0, gateway.mode(), node, command);
+        return gateway.send(node, command).thenApply(reply -> {
+            listener.answeredAll(List.of(exchange), List.of(reply));
+            return reply;
+        });
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+        return gateway.sendAll(node, commands).thenApply(replies -> {
+            listener.answeredAll(
+                    commands.stream()
+                            .map(command -> ExchangeListener.Exchange.look(0, gateway.mode(), node, command))
+                            .toList(),
+                    replies);
+            return replies;
+        });
+    }
+
+    @Override
+    public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
+        return gateway.askAside(node, question);
+    }
+
+    @Override
+    public void close() {
+        // the connections belong to the session
+    }
+
+    /** Keeps questions to servers at a pace: after a question, the caller waits until the time of the questions has passed. For one thread. */
+    public static final class RequestPace {
+        /** As fast as the answers come. */
+        static final RequestPace FREE = new RequestPace(0, Integer.MAX_VALUE, () -> 0, nanos -> {});
+
+        private final long nanosEach;
+        private final int atOnce;
+        private final LongSupplier nowNanos;
+        private final LongConsumer sleep;
+        private long nextNanos = Long.MIN_VALUE;
+
+        private RequestPace(long nanosEach, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
+            this.nanosEach = nanosEach;
+            this.atOnce = atOnce;
+            this.nowNanos = nowNanos;
+            this.sleep = sleep;
+        }
+
+        /**
+         * @param atOnce most questions that leave together
+         * @param nowNanos a clock that never goes back
+         * @param sleep waits for so many nanoseconds
+         */
+        static RequestPace of(int perSecond, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
+            return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, atOnce, nowNanos, sleep);
+        }
+
+        public static RequestPace of(int perSecond, int atOnce) {
+            return of(perSecond, atOnce, System::nanoTime, LockSupport::parkNanos);
+        }
+
+        int atOnce() {
+            return atOnce;
+        }
+
+        /** Returns when so many questions may leave. */
+        public void await(int questions) {
+            if (nanosEach == 0) {
+                return;
+            }
+            long now = nowNanos.getAsLong();
+            long leave = Math.max(now, nextNanos);
+            if (leave > now) {
+                sleep.accept(leave - now);
+            }
+            nextNanos = leave + questions * nanosEach;
+        }
+    }
+}

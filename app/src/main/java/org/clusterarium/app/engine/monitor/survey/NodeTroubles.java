@@ -1,0 +1,97 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongSupplier;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Keeps which nodes give no usable answer, why and since when, and which commands were denied to this user. */
+public final class NodeTroubles implements ExchangeListener {
+    private final LongSupplier nowMicros;
+    private final Map<NodeAddress, Trouble> troubles = new ConcurrentHashMap<>();
+    private final Set<String> denied = new ConcurrentSkipListSet<>();
+
+    public NodeTroubles(LongSupplier nowMicros) {
+        this.nowMicros = nowMicros;
+    }
+
+    /** In order of address. */
+    public List<Trouble> now() {
+        return troubles.values().stream()
+                .sorted(Comparator.comparing(Trouble::node, NodeAddress.BY_HOST_AND_PORT))
+                .toList();
+    }
+
+    /** Those that speak RESP, whether they let this user in or not: a Sentinel may be among them. */
+    public List<NodeAddress> speaking(List<NodeAddress> nodes) {
+        return nodes.stream()
+                .filter(node -> {
+                    Trouble trouble = troubles.get(node.withoutBus());
+                    return trouble == null || trouble.kind().isOfLogin();
+                })
+                .toList();
+    }
+
+    /** Why one of these does not let this user in; empty if all do, or none can be reached. */
+    public Optional<Trouble> ofLogin(List<NodeAddress> nodes) {
+        return nodes.stream()
+                .map(node -> troubles.get(node.withoutBus()))
+                .filter(trouble -> trouble != null && trouble.kind().isOfLogin())
+                .findFirst();
+    }
+
+    /** Commands that a server has denied to this user, as ACL rules name them: {@code cluster|nodes}. */
+    public List<String> denied() {
+        return List.copyOf(denied);
+    }
+
+    @Override
+    public void answered(Exchange exchange, NodeReply reply) {
+        NodeAddress node = exchange.node().withoutBus();
+        switch (reply) {
+            case NodeReply.Unreachable lost -> note(node, lost.kind(), lost.reason());
+            case NodeReply.Error failure -> failed(node, exchange, failure);
+            default -> answers(node, exchange);
+        }
+    }
+
+    /** While Redis loads its data, it answers INFO and a few others; for clients it is not back before it answers CLUSTER, too. */
+    private void answers(NodeAddress node, Exchange exchange) {
+        Trouble known = troubles.get(node);
+        boolean isLoading = known != null
+                && known.kind() == TroubleKind.LOADING
+                && !exchange.command().name().equals("CLUSTER");
+        if (!isLoading) {
+            troubles.remove(node);
+        }
+    }
+
+    private void failed(NodeAddress node, Exchange exchange, NodeReply.Error failure) {
+        TroubleKind kind = TroubleKind.ofError(failure.message());
+        switch (kind) {
+            case NO_PERMISSION -> {
+                denied.add(exchange.command().right());
+                answers(node, exchange);
+            }
+            case OTHER -> answers(node, exchange);
+            default -> note(node, kind, failure.message());
+        }
+    }
+
+    private void note(NodeAddress node, TroubleKind kind, String detail) {
+        troubles.merge(
+                node,
+                new Trouble(node, kind, detail, nowMicros.getAsLong()),
+                (before, now) -> new Trouble(node, kind, detail, before.sinceMicros()));
+    }
+}

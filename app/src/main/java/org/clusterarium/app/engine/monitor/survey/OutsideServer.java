@@ -1,0 +1,50 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.Optional;
+import java.util.SortedMap;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Asks a server that is no member what there is to be brought into the cluster. Blocks. */
+public final class OutsideServer {
+    private OutsideServer() {}
+
+    /**
+     * Counts the keys of each database of a server that has a login of its own. The gateway keeps the login if it was right.
+     *
+     * @param login empty for a server that asks for none
+     */
+    public static SortedMap<Integer, Long> databases(
+            WorkGateway gateway, NodeAddress server, Optional<NodeSecret> login) {
+        gateway.logIn(server, login);
+        try {
+            return databases(gateway.forPolling(), server);
+        } catch (RefusedException refused) {
+            gateway.logInAsUsual(server);
+            throw refused;
+        }
+    }
+
+    /**
+     * How many keys each database has; those without keys are left out.
+     *
+     * @param watcher whose addresses are reachable ones
+     * @throws RefusedException if the server does not answer, or does not tell
+     */
+    public static SortedMap<Integer, Long> databases(ClusterGateway watcher, NodeAddress server) {
+        NodeReply told = watcher.ask(server, NodeCommand.of("INFO"));
+        return told.text()
+                .map(info -> InfoReply.parse(info).keysByDatabase())
+                .orElseThrow(() -> new RefusedException(
+                        told instanceof NodeReply.Unreachable ? PlanObstacle.SILENT : PlanObstacle.TELLS_NOTHING,
+                        server.hostAndPort(),
+                        told.complaint()));
+    }
+}

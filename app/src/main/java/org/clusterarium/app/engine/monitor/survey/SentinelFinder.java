@@ -1,0 +1,151 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.app.engine.connect.Subscription;
+import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SentinelChannels;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Finds the Sentinels that watch a server by the traces that they leave there: their connections carry their names ({@code sentinel.c}, sentinelSetClientName),
+ * and every two seconds each publishes where it is. Blocks.
+ */
+public final class SentinelFinder {
+    /** Where Sentinels listen unless they are told otherwise. */
+    public static final int DEFAULT_PORT = 26_379;
+
+    private static final long HELLO_MILLIS = 3_000;
+    /** Servers at which greetings are waited for. */
+    private static final int MAX_HEARD = 2;
+
+    private static final int MAX_PORT = 65_535;
+    private static final NodeCommand CLIENTS = NodeCommand.of("CLIENT", "LIST");
+    private static final NodeCommand LISTEN = NodeCommand.of("SUBSCRIBE", SentinelChannels.HELLO);
+    private static final Pattern SENTINEL =
+            Pattern.compile("(?m)^.*\\baddr=\\[?([^\\s\\]]+)]?:[0-9]+ .*\\bname=sentinel-([0-9a-f]{8})-\\S+ ");
+    private static final Pattern SUBSCRIPTION = Pattern.compile(" name=sentinel-[0-9a-f]{8}-pubsub ");
+
+    private final WorkGateway gateway;
+
+    public SentinelFinder(WorkGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * Where the Sentinels of a deployment are; none if no server has met one.
+     *
+     * @param servers where they are reached
+     */
+    public List<NodeAddress> at(Collection<NodeAddress> servers) {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        Set<Hello> greeted = new CopyOnWriteArraySet<>();
+        int heard = 0;
+        int expected = 0;
+        for (NodeAddress server : servers) {
+            NodeReply reply = gateway.forPolling()
+                    .send(server, CLIENTS)
+                    .exceptionally(refused -> new NodeReply.Nil())
+                    .toCompletableFuture()
+                    .join();
+            Map<String, String> connected = hosts(reply.text().orElse(""));
+            hosts.putAll(connected);
+            expected = Math.max(
+                    Math.max(expected, hosts.size()), subscriptions(reply.text().orElse("")));
+            // where CLIENT was renamed, Sentinels can still be heard
+            boolean isRenamed = reply instanceof NodeReply.Error refused
+                    && refused.message().startsWith("ERR unknown command");
+            if (!connected.isEmpty() || isRenamed) {
+                listen(server, expected, greeted);
+                heard++;
+            }
+            // where writes are paused or refused, greetings are too: then they are heard at another server
+            if (heard == MAX_HEARD || heard > 0 && greeted.size() >= expected) {
+                break;
+            }
+        }
+        return found(hosts, greeted);
+    }
+
+    /** Hosts of the Sentinels among the clients of a server, by the beginning of their ids, as CLIENT LIST tells them. */
+    public static Map<String, String> hosts(String clients) {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        Matcher found = SENTINEL.matcher(clients);
+        while (found.find()) {
+            hosts.put(found.group(2), found.group(1));
+        }
+        return hosts;
+    }
+
+    /** A Sentinel subscribes once for each name under which it watches the server. Sentinels with the same id count apart. */
+    static int subscriptions(String clients) {
+        return (int) SUBSCRIPTION.matcher(clients).results().count();
+    }
+
+    /** Waits until each has greeted. */
+    private void listen(NodeAddress server, int expected, Set<Hello> greeted) {
+        CountDownLatch missing = new CountDownLatch(Math.max(1, expected - greeted.size()));
+        Optional<Subscription> subscription = gateway.subscribe(
+                server,
+                LISTEN,
+                (channel, message) -> hello(message).filter(greeted::add).ifPresent(hello -> missing.countDown()));
+        try {
+            if (subscription.isPresent()) {
+                missing.await(HELLO_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            subscription.ifPresent(Subscription::close);
+        }
+    }
+
+    /** The addresses of the Sentinels. The default port is a guess for those that are not heard, because this user may not subscribe. */
+    private List<NodeAddress> found(Map<String, String> hosts, Set<Hello> hellos) {
+        List<NodeAddress> greeted = hellos.stream().map(Hello::address).toList();
+        Set<NodeAddress> connected = new LinkedHashSet<>();
+        hosts.forEach((id, host) -> {
+            NodeAddress address = hellos.stream()
+                    .filter(hello -> hello.id().equals(id))
+                    .map(Hello::address)
+                    .findFirst()
+                    .orElse(new NodeAddress(host, DEFAULT_PORT, 0));
+            if (address.host().equals(host)) {
+                connected.add(address);
+            }
+        });
+        // every client can call itself a Sentinel, and greet in the name of any address if it may publish
+        gateway.forPolling().guessed(greeted, false);
+        gateway.forPolling().guessed(connected, false);
+        Set<NodeAddress> found = new LinkedHashSet<>(connected);
+        found.addAll(greeted);
+        return new ArrayList<>(found);
+    }
+
+    private record Hello(String id, NodeAddress address, String master) {}
+
+    /** {@code ip,port,id,epoch,name,…}. */
+    private static Optional<Hello> hello(String message) {
+        String[] fields = message.split(",");
+        boolean isHello = fields.length >= 8 && fields[1].matches("[1-9][0-9]{0,4}") && fields[2].length() >= 8;
+        return isHello && Integer.parseInt(fields[1]) <= MAX_PORT
+                ? Optional.of(new Hello(
+                        fields[2].substring(0, 8),
+                        new NodeAddress(fields[0], Integer.parseInt(fields[1]), 0),
+                        fields[4]))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,224 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.SentinelReader;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+
+/** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
+public final class SentinelSurvey {
+    private static final int MAX_SENTINELS = 100;
+
+    /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
+    private static final long REFUSED_MICROS = TimeUnit.MINUTES.toMicros(5);
+
+    private final WorkGateway gateway;
+    private final Supplier<AddressMap> routes;
+    private final Optional<NodeSecret> login;
+    private final SentinelReader reader;
+    /** Asked without the login of the servers. */
+    private final Set<String> known = Collections.synchronizedSet(new LinkedHashSet<>());
+    /** Have answered as Sentinels. */
+    private final Set<String> proven = Collections.synchronizedSet(new LinkedHashSet<>());
+    /** When they refused the login. */
+    private final Map<String, Long> refused = new ConcurrentHashMap<>();
+
+    private final LongSupplier nowMicros;
+
+    /**
+     * @param routes where Sentinels are reached that announce another address
+     * @param login of the Sentinels; empty to try that of the servers, and then none
+     * @param nowMicros the deployment's clock
+     */
+    public SentinelSurvey(
+            WorkGateway gateway, Supplier<AddressMap> routes, Optional<NodeSecret> login, LongSupplier nowMicros) {
+        this.gateway = gateway;
+        this.routes = routes;
+        this.login = login;
+        this.nowMicros = nowMicros;
+        this.reader = new SentinelReader(gateway.forPolling(), nowMicros);
+    }
+
+    /**
+     * Asks the known ones again, and those that they know.
+     *
+     * @param first addresses to ask besides; servers that are no Sentinels are left out
+     * @param before the reports of the last time, for those that have fallen silent
+     */
+    public SentinelReports of(Collection<NodeAddress> first, SentinelReports before) {
+        Map<String, SentinelReport> reports = new TreeMap<>();
+        Map<String, SentinelReport> earlier = new LinkedHashMap<>();
+        before.all().forEach(one -> earlier.put(one.address().hostAndPort(), one));
+        Map<String, NodeAddress> next = new LinkedHashMap<>();
+        before.all().forEach(one -> next.put(one.address().hostAndPort(), one.address()));
+        first.forEach(address -> next.putIfAbsent(address.hostAndPort(), address));
+        Map<String, Optional<NodeId>> told = new LinkedHashMap<>();
+        while (!next.isEmpty() && reports.size() < MAX_SENTINELS) {
+            List<NodeAddress> asked =
+                    next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
+            next.clear();
+            NodeQueries.each(asked, this::read).forEach((address, answer) -> {
+                Optional<SentinelReport> report = answer.or(
+                                () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
+                                        .map(SentinelReport::fallenSilent))
+                        .or(() -> Optional.ofNullable(told.get(address.hostAndPort()))
+                                .map(id -> SentinelReport.silent(address, id)));
+                report.ifPresent(one -> reports.put(address.hostAndPort(), one));
+            });
+            for (SentinelReport one : List.copyOf(reports.values())) {
+                for (InstanceReport other : others(one)) {
+                    String address = other.address().hostAndPort();
+                    if (!reports.containsKey(address)) {
+                        told.put(address, id(other.id()));
+                        next.put(address, other.address());
+                    }
+                }
+            }
+            next.keySet().removeAll(reports.keySet());
+        }
+        return new SentinelReports(withoutAliases(reports.values()));
+    }
+
+    /**
+     * Finds the Sentinels by their traces at these servers, and asks them. They count even if none of them answers here.
+     *
+     * @param servers where they are reached
+     * @return {@code before} if no server has met a Sentinel
+     */
+    public SentinelReports around(Collection<NodeAddress> servers, SentinelReports before) {
+        List<NodeAddress> found = new SentinelFinder(gateway).at(servers);
+        SentinelReports reports = found.isEmpty() ? before : of(found, before);
+        return reports.isEmpty() && !found.isEmpty()
+                ? new SentinelReports(found.stream()
+                        .map(address -> SentinelReport.silent(address, Optional.empty()))
+                        .toList())
+                : reports;
+    }
+
+    /**
+     * Where the Sentinels of these servers are, if more are connected there than are known; otherwise nothing. Sentinels with the same id never list each other.
+     *
+     * @param servers where they are reached
+     */
+    public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
+        Map<NodeAddress, Integer> connected = NodeQueries.each(
+                servers,
+                server -> gateway.forPolling()
+                        .send(server, SentinelTrials.SUBSCRIBERS)
+                        .thenApply(clients ->
+                                SentinelFinder.subscriptions(clients.text().orElse("")))
+                        .exceptionally(refused -> 0));
+        return new SentinelFinder(gateway)
+                .at(servers.stream()
+                        .filter(server ->
+                                connected.getOrDefault(server, 0) > known.all().size())
+                        .toList());
+    }
+
+    private static List<InstanceReport> others(SentinelReport one) {
+        return one.masters().stream()
+                .flatMap(master -> master.sentinels().stream())
+                .toList();
+    }
+
+    /** Keeps one report for each process: that of the address by which the other Sentinels know it. */
+    private static List<SentinelReport> withoutAliases(Collection<SentinelReport> reports) {
+        Set<String> named = new LinkedHashSet<>();
+        reports.forEach(
+                one -> others(one).forEach(other -> named.add(other.address().hostAndPort())));
+        Map<String, SentinelReport> byProcess = new LinkedHashMap<>();
+        for (SentinelReport one : reports) {
+            String process = one.runId().isEmpty() ? one.address().hostAndPort() : one.runId();
+            byProcess.merge(
+                    process,
+                    one,
+                    (first, second) -> named.contains(first.address().hostAndPort()) ? first : second);
+        }
+        return List.copyOf(byProcess.values());
+    }
+
+    private static Optional<NodeId> id(String text) {
+        return NodeId.isValid(text) ? Optional.of(new NodeId(text)) : Optional.empty();
+    }
+
+    /** Empty if there is no answer, or no Sentinel. */
+    private CompletionStage<Optional<SentinelReport>> read(NodeAddress address) {
+        NodeAddress way = routes.get().reachable(address).withoutBus();
+        return ask(way).thenCompose(replies -> reader.report(address, way, replies))
+                .thenApply(found -> {
+                    found.ifPresent(report -> gateway.forPolling().heard(way, SentinelViews.known(report), Set.of()));
+                    return found;
+                })
+                .exceptionally(nonsense -> Optional.empty());
+    }
+
+    /** First without a login: most Sentinels have no password where the servers have one, and then they must not get it. */
+    private CompletionStage<List<NodeReply>> ask(NodeAddress way) {
+        Long since = refused.get(way.hostAndPort());
+        if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {
+            return CompletableFuture.completedStage(List.of(new NodeReply.Nil()));
+        }
+        if (known.add(way.hostAndPort())) {
+            gateway.logIn(way, Optional.empty());
+        }
+        return gateway.forPolling()
+                .sendAll(way, SentinelReader.QUESTIONS)
+                .thenCompose(replies -> {
+                    boolean wantsLogin = kind(replies) == TroubleKind.PASSWORD_NEEDED;
+                    return wantsLogin ? askWithLogin(way) : CompletableFuture.completedFuture(replies);
+                })
+                .thenApply(replies -> {
+                    if (replies.getFirst() instanceof NodeReply.Array) {
+                        proven.add(way.hostAndPort());
+                    } else if (!proven.contains(way.hostAndPort())) {
+                        // it may be a server that did not answer, or whose login is wrong
+                        known.remove(way.hostAndPort());
+                        gateway.logInAsUsual(way);
+                    }
+                    return replies;
+                });
+    }
+
+    private CompletionStage<List<NodeReply>> askWithLogin(NodeAddress way) {
+        if (login.isPresent()) {
+            gateway.logIn(way, login);
+        } else {
+            gateway.logInAsUsual(way);
+        }
+        return gateway.forPolling().sendAll(way, SentinelReader.QUESTIONS).thenApply(replies -> {
+            if (kind(replies) == TroubleKind.WRONG_PASSWORD) {
+                refused.put(way.hostAndPort(), nowMicros.getAsLong());
+            }
+            return replies;
+        });
+    }
+
+    private static TroubleKind kind(List<NodeReply> replies) {
+        return replies.getFirst() instanceof NodeReply.Error error
+                ? TroubleKind.ofError(error.message())
+                : TroubleKind.OTHER;
+    }
+}

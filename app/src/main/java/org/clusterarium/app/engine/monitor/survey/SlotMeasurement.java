@@ -1,0 +1,282 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.GrowthRate;
+
+/**
+ * Measures the slots of one master: by CLUSTER SLOT-STATS where the server has it, otherwise by counting keys slot by slot and by asking
+ * for the memory of a few keys of each slot. Blocks.
+ */
+final class SlotMeasurement {
+    /** Slots of one node of which keys are looked at; the others count as the average of those. */
+    private static final int SAMPLED_SLOTS = 512;
+
+    private static final int SAMPLED_KEYS_PER_SLOT = 3;
+    /** Where there are no more, all keys are looked at: one big key can weigh more than all others together. */
+    private static final long FEW_KEYS_PER_SLOT = 4;
+    /** A slot that seems to weigh so many times as much as others is looked at key by key: a sampled big key would count for all beside it. */
+    private static final int STANDS_OUT = 10;
+
+    /** The most keys of a slot that are sampled; observing permits no more. */
+    private static final long MAX_SAMPLED_KEYS = 1_000;
+
+    private final NodeQueries questions;
+    private final NodeAddress node;
+    private final SlotSet slots;
+
+    SlotMeasurement(NodeQueries questions, NodeAddress node, SlotSet slots) {
+        this.questions = questions;
+        this.node = node;
+        this.slots = slots;
+    }
+
+    /**
+     * Figures by slot.
+     *
+     * @param keys empty if they were not asked for, or the node did not tell
+     * @param bytes as keys; an estimate unless the server keeps account
+     * @param traffic in bytes per second; as keys, and only servers that keep account tell
+     */
+    record Figures(
+            Optional<Map<Integer, Long>> keys,
+            Optional<Map<Integer, Long>> bytes,
+            Optional<Map<Integer, Long>> traffic) {
+        static final Figures NONE = new Figures(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * @param sample for traffic
+     * @throws RefusedException if traffic is asked for, and the server counts far more for its slots than it has
+     */
+    Figures take(Set<Measure> measures, TrafficSample sample) {
+        boolean holds = measures.contains(Measure.KEYS) || measures.contains(Measure.BYTES);
+        Figures held = holds ? take(measures, stats()) : Figures.NONE;
+        return measures.contains(Measure.TRAFFIC) ? new Figures(held.keys(), held.bytes(), traffic(sample)) : held;
+    }
+
+    private Optional<Map<Integer, Long>> traffic(TrafficSample sample) {
+        WireTraffic before = wire();
+        Optional<Map<Integer, Long>> rates = sample.take(() -> stats().flatMap(this::trafficSums));
+        long perSecond = rates.orElse(Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        before.overstatement(wire(), perSecond * TimeUnit.NANOSECONDS.toSeconds(TrafficSample.NANOS))
+                .ifPresent(factor -> {
+                    throw new RefusedException(PlanObstacle.TRAFFIC_OVERSTATED, node.hostAndPort(), factor);
+                });
+        return rates;
+    }
+
+    private WireTraffic wire() {
+        return WireTraffic.of(questions.ask(node, List.of(WireTraffic.QUESTION)).stream()
+                .findFirst()
+                .orElseGet(NodeReply.Nil::new));
+    }
+
+    /** What the server keeps account of; empty if it does not know the command or may not be asked. */
+    Optional<SlotStats> stats() {
+        return questions.ask(node, List.of(SlotStats.question(slots))).stream()
+                .findFirst()
+                .flatMap(SlotStats::of);
+    }
+
+    /** Bytes of each slot since the server counts. */
+    Optional<Map<Integer, Long>> trafficSums(SlotStats stats) {
+        return perSlot(stats::traffic);
+    }
+
+    /**
+     * What slots hold; no traffic, for which one look is not enough.
+     *
+     * @param stats as {@link #stats()} told
+     */
+    Figures take(Set<Measure> measures, Optional<SlotStats> stats) {
+        Optional<Map<Integer, Long>> keys =
+                stats.flatMap(known -> perSlot(known::keys)).or(() -> count(slots));
+        Optional<Map<Integer, Long>> bytes = measures.contains(Measure.BYTES)
+                ? stats.flatMap(known -> perSlot(known::bytes)).or(() -> keys.flatMap(this::estimate))
+                : Optional.empty();
+        return new Figures(keys, bytes, Optional.empty());
+    }
+
+    /** How many keys of each slot lie on the node, with any owner of the slot; empty if it did not tell all. */
+    Optional<Map<Integer, Long>> count(SlotSet wanted) {
+        Map<Integer, Long> counts = new TreeMap<>();
+        for (int database : databases()) {
+            List<Integer> order = wanted.stream().boxed().toList();
+            List<NodeReply> replies = questions.ask(
+                    node,
+                    database,
+                    order.stream()
+                            .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", slot))
+                            .toList());
+            for (int i = 0; i < order.size(); i++) {
+                if (i >= replies.size() || !(replies.get(i) instanceof NodeReply.Int count)) {
+                    return Optional.empty();
+                }
+                counts.merge(order.get(i), count.value(), Long::sum);
+            }
+        }
+        return Optional.of(counts);
+    }
+
+    /** Those with keys, at least one: the server counts the keys of the one that is chosen. */
+    private Set<Integer> databases() {
+        Set<Integer> filled = questions.ask(node, List.of(NodeCommand.of("INFO", "keyspace"))).stream()
+                .flatMap(reply -> reply.text().stream())
+                .flatMap(text -> InfoReply.parse(text).keysByDatabase().keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        return filled.isEmpty() ? Set.of(0) : filled;
+    }
+
+    private Optional<Map<Integer, Long>> perSlot(IntFunction<OptionalLong> figure) {
+        Map<Integer, Long> figures = new TreeMap<>();
+        slots.stream().forEach(slot -> figure.apply(slot).ifPresent(value -> figures.put(slot, value)));
+        return figures.size() == slots.size() ? Optional.of(figures) : Optional.empty();
+    }
+
+    private Optional<Map<Integer, Long>> estimate(Map<Integer, Long> keys) {
+        List<Integer> filled = slots.stream()
+                .filter(slot -> keys.getOrDefault(slot, 0L) > 0)
+                .boxed()
+                .toList();
+        long all = keys.values().stream().mapToLong(Long::longValue).sum();
+        boolean isFew = all <= FEW_KEYS_PER_SLOT * slots.size();
+        Map<Integer, Double> perKey = isFew
+                ? bytesPerKey(filled, slot -> Math.min(MAX_SAMPLED_KEYS, keys.getOrDefault(slot, 0L)))
+                : bytesPerKey(spread(filled), slot -> SAMPLED_KEYS_PER_SLOT);
+        if (perKey.isEmpty() && !filled.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!isFew) {
+            perKey.putAll(bytesPerKey(standingOut(keys, perKey), slot -> keys.getOrDefault(slot, 0L)));
+        }
+        double average = perKey.values().stream()
+                .mapToDouble(Double::doubleValue)
+                .average()
+                .orElse(0);
+        Map<Integer, Long> bytes = new TreeMap<>();
+        keys.forEach((slot, count) -> bytes.put(slot, Math.round(count * perKey.getOrDefault(slot, average))));
+        return Optional.of(bytes);
+    }
+
+    private static List<Integer> standingOut(Map<Integer, Long> keys, Map<Integer, Double> perKey) {
+        Map<Integer, Double> bytes = new TreeMap<>();
+        perKey.forEach((slot, each) -> bytes.put(slot, each * keys.getOrDefault(slot, 0L)));
+        double usual = bytes.values().stream()
+                .sorted()
+                .skip(bytes.size() / 2)
+                .findFirst()
+                .orElse(0.0);
+        return bytes.keySet().stream()
+                .filter(slot -> bytes.getOrDefault(slot, 0.0) > STANDS_OUT * usual)
+                .filter(slot -> keys.getOrDefault(slot, 0L) <= MAX_SAMPLED_KEYS)
+                .toList();
+    }
+
+    private static List<Integer> spread(List<Integer> filled) {
+        if (filled.size() <= SAMPLED_SLOTS) {
+            return filled;
+        }
+        List<Integer> chosen = new ArrayList<>();
+        for (int i = 0; i < SAMPLED_SLOTS; i++) {
+            chosen.add(filled.get((int) ((long) i * filled.size() / SAMPLED_SLOTS)));
+        }
+        return chosen;
+    }
+
+    private Map<Integer, Double> bytesPerKey(List<Integer> chosen, IntToLongFunction maxKeys) {
+        List<NodeReply> lists = questions.ask(
+                node,
+                chosen.stream()
+                        .map(slot -> NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, maxKeys.applyAsLong(slot)))
+                        .toList());
+        List<Integer> slotOf = new ArrayList<>();
+        List<NodeCommand> sizes = new ArrayList<>();
+        for (int i = 0; i < lists.size(); i++) {
+            for (byte[] key : lists.get(i).texts()) {
+                slotOf.add(chosen.get(i));
+                sizes.add(NodeCommand.ofKey("MEMORY USAGE", key));
+            }
+        }
+        List<NodeReply> replies = questions.ask(node, sizes);
+        Map<Integer, List<Long>> samples = new TreeMap<>();
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i) instanceof NodeReply.Int bytes) {
+                samples.computeIfAbsent(slotOf.get(i), slot -> new ArrayList<>())
+                        .add(bytes.value());
+            }
+        }
+        Map<Integer, Double> perKey = new TreeMap<>();
+        samples.forEach((slot, values) -> perKey.put(
+                slot, values.stream().mapToLong(Long::longValue).average().orElse(0)));
+        return perKey;
+    }
+
+    /** Looks twice at what servers have summed up since their start, and tells what was added in between. Blocks meanwhile. */
+    static final class TrafficSample {
+        /** Long enough for many requests, short enough to wait for. */
+        static final long NANOS = TimeUnit.SECONDS.toNanos(3);
+
+        static final TrafficSample LIVE = new TrafficSample(System::nanoTime, LockSupport::parkNanos);
+
+        private final LongSupplier nowNanos;
+        private final LongConsumer sleep;
+
+        /**
+         * @param nowNanos a clock that never goes back
+         * @param sleep waits for so many nanoseconds, or less
+         */
+        TrafficSample(LongSupplier nowNanos, LongConsumer sleep) {
+            this.nowNanos = nowNanos;
+            this.sleep = sleep;
+        }
+
+        /**
+         * Bytes per second by slot.
+         *
+         * @param look tells the sums by slot, of all slots
+         * @return empty if a look told nothing, or a sum was counted anew meanwhile
+         */
+        Optional<Map<Integer, Long>> take(Supplier<Optional<Map<Integer, Long>>> look) {
+            Optional<Map<Integer, Long>> before = look.get();
+            if (before.isEmpty()) {
+                return Optional.empty();
+            }
+            long began = nowNanos.getAsLong();
+            for (long left = NANOS; left > 0; left = NANOS - (nowNanos.getAsLong() - began)) {
+                sleep.accept(left);
+            }
+            Map<Integer, Long> after = look.get().orElse(Map.of());
+            long micros = TimeUnit.NANOSECONDS.toMicros(nowNanos.getAsLong() - began);
+            Map<Integer, Long> rates = new TreeMap<>();
+            before.get()
+                    .forEach((slot, sum) -> GrowthRate.perSecond(sum, after.getOrDefault(slot, -1L), micros)
+                            .ifPresent(rate -> rates.put(slot, rate)));
+            return rates.size() == before.get().size() ? Optional.of(rates) : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.engine.monitor.survey.SlotRound.SlotBoard;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.SlotSample;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.SlotGauge;
+import org.clusterarium.model.watch.SlotReadings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Walks over all slots again and again while a view shows them. Costs each master at most {@link #PER_MASTER} cheap commands per second, of
+ * which at most {@link #AT_ONCE} leave together, and nothing when no view shows them.
+ */
+public final class SlotRounds implements SlotGauge, AutoCloseable {
+    /** Commands per second and master: about a hundredth of what one redis-server answers without a pipeline. */
+    static final int PER_MASTER = 1_000;
+    /** Commands per second for all masters together. */
+    static final int MAX_PER_SECOND = 4_000;
+
+    /**
+     * The commands per second of a census, for all masters together. A server without CLUSTER SLOT-STATS needs one command for each slot, so a census takes
+     * half a minute.
+     */
+    private static final int CENSUS_PER_SECOND = 500;
+
+    static final int AT_ONCE = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SlotRounds.class);
+    private static final long REST_MILLIS = 2_000;
+
+    private final ClusterGateway watcher;
+    private final Supplier<ClusterTopology> topology;
+    private final BiFunction<NodeId, NodeAddress, NodeAddress> reachable;
+    private final LongSupplier nowMicros;
+    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    /** Empty until a view asks: a board takes almost a megabyte. */
+    private volatile Optional<SlotBoard> board = Optional.empty();
+
+    private volatile long glancedMicros;
+    private volatile boolean closed;
+    private boolean walking;
+
+    /**
+     * @param watcher whose addresses are reachable ones; not closed by this
+     * @param topology as of now
+     * @param reachable where a node is asked, from its id and what it announces
+     * @param nowMicros the deployment's clock
+     */
+    public SlotRounds(
+            ClusterGateway watcher,
+            Supplier<ClusterTopology> topology,
+            BiFunction<NodeId, NodeAddress, NodeAddress> reachable,
+            LongSupplier nowMicros) {
+        this.watcher = watcher;
+        this.topology = topology;
+        this.reachable = reachable;
+        this.nowMicros = nowMicros;
+    }
+
+    @Override
+    public synchronized SlotReadings look(Measure measure) {
+        glancedMicros = nowMicros.getAsLong();
+        if (board.filter(known -> known.measure() == measure).isEmpty()) {
+            board = Optional.of(new SlotBoard(measure));
+            wakeUps.offer(true);
+        }
+        if (!walking && !closed && measure != Measure.SLOTS) {
+            walking = true;
+            Thread.ofVirtual().name("slot-gauge").start(this::walk);
+        }
+        return board.orElseThrow().readings();
+    }
+
+    /**
+     * Counts the keys of all slots once, slowly, for the history. Blocks until that is done or the thread is interrupted. Slots of masters that do not answer
+     * are unknown.
+     */
+    public SlotSample census(DeploymentSnapshot now) {
+        SlotBoard counts = new SlotBoard(Measure.KEYS);
+        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, AT_ONCE), nowMicros)
+                .walk(
+                        SlotRound.owners(now.topology(), reachable),
+                        () -> !Thread.currentThread().isInterrupted());
+        return SlotSample.of(now.timeMicros(), counts.readings()::value);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        wakeUps.offer(true);
+    }
+
+    private void walk() {
+        while (goesOn()) {
+            try {
+                board.ifPresent(this::round);
+            } catch (RuntimeException e) {
+                LOG.warn("Slots could not be measured; the next round follows", e);
+            }
+            try {
+                wakeUps.poll(REST_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                closed = true;
+            }
+        }
+    }
+
+    private synchronized boolean goesOn() {
+        walking = isWatched();
+        return walking;
+    }
+
+    private boolean isWatched() {
+        return !closed && nowMicros.getAsLong() - glancedMicros <= GLANCE_MICROS;
+    }
+
+    private void round(SlotBoard wanted) {
+        List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
+        int perSecond = Math.min(MAX_PER_SECOND, PER_MASTER * Math.max(1, owners.size()));
+        new SlotRound(wanted, watcher, RequestPace.of(perSecond, AT_ONCE), nowMicros)
+                .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
+    }
+}

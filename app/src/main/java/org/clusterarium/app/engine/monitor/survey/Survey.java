@@ -1,0 +1,192 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.AddressMap.NodeRoute;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeLocations;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.ReplicationAssembler;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
+import org.clusterarium.model.topology.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Discovers the nodes of a deployment: asks the seeds, then the nodes that they name, until no new one is named. Blocks. */
+public final class Survey {
+    private static final int LARGEST_DEPLOYMENT = 1_000;
+
+    private final NodeReader reader;
+    private final AddressMap routes;
+    private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
+
+    /** @param gateway whose addresses are reachable ones */
+    public Survey(ClusterGateway gateway, AddressMap routes) {
+        this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
+        this.routes = routes;
+    }
+
+    /** The answers of all nodes that gave one, the seeds' first. */
+    public List<NodeObservation> of(List<NodeAddress> seeds) {
+        Set<NodeAddress> asked = new LinkedHashSet<>();
+        Collection<NodeAddress> next =
+                seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
+        while (!next.isEmpty() && asked.size() < LARGEST_DEPLOYMENT) {
+            asked.addAll(next);
+            NodeQueries.each(next, address -> reader.read(address, Optional.empty()))
+                    .forEach((address, answer) -> answer.ifPresent(observation -> answers.put(address, observation)));
+            next = unasked(asked);
+        }
+        return new ReplicationAssembler().look(List.copyOf(answers.values()));
+    }
+
+    private Collection<NodeAddress> unasked(Set<NodeAddress> asked) {
+        Set<NodeId> known = new LinkedHashSet<>();
+        answers.values().forEach(answer -> answer.id().ifPresent(known::add));
+        Set<NodeAddress> next = new LinkedHashSet<>();
+        for (NodeObservation answer : new ArrayList<>(answers.values())) {
+            for (ClusterNode node : answer.view().nodes()) {
+                NodeAddress address =
+                        routes.reachable(node.id(), node.address()).withoutBus();
+                boolean somewhere = !address.host().isEmpty() && address.port() > 0;
+                if (somewhere && !known.contains(node.id()) && !asked.contains(address)) {
+                    next.add(address);
+                }
+            }
+        }
+        return next;
+    }
+
+    /**
+     * One look at a deployment whose nodes may announce addresses of another network (containers, NAT).
+     *
+     * @param answers of all nodes that gave one, the seeds' first
+     * @param routes where each of them is reached
+     * @param guessed the part of the routes that the user had not named: found near the seeds by node ids
+     */
+    public record MappedSurvey(List<NodeObservation> answers, AddressMap routes, AddressMap guessed) {
+        /**
+         * Blocks. Only where no node at all is found at the address that it announces, members are looked for near the seeds: elsewhere a
+         * node that does not answer is dead, and its neighbours are not to be bothered.
+         *
+         * @param watcher whose addresses are reachable ones
+         */
+        public static MappedSurvey of(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given) {
+            List<NodeObservation> answers = look(watcher, seeds, given);
+            NodeLocations found = NodeLocations.of(answers);
+            AddressMap routes = given.with(AddressMap.of(found.ways()).entries());
+            if (!found.isElsewhere() || !found.isIncomplete()) {
+                return new MappedSurvey(answers, routes, AddressMap.EMPTY);
+            }
+            List<AddressMap.Entry> guessed = new ArrayList<>(AddressMap.of(
+                            new AddressGuess(watcher, seeds).complete(found).ways())
+                    .entries());
+            guessed.removeAll(routes.entries());
+            AddressMap all = routes.with(guessed);
+            return guessed.isEmpty()
+                    ? new MappedSurvey(answers, routes, AddressMap.EMPTY)
+                    : new MappedSurvey(look(watcher, seeds, all), all, new AddressMap(guessed));
+        }
+
+        /** Where the seeds and all members are reached, whether they answer or not, as {@code host:port}. */
+        public Set<String> places(List<NodeAddress> seeds) {
+            Set<String> places = new HashSet<>();
+            seeds.forEach(seed -> places.add(seed.hostAndPort()));
+            answers.forEach(answer -> answer.view()
+                    .nodes()
+                    .forEach(node -> places.add(
+                            routes.reachable(node.id(), node.address()).hostAndPort())));
+            return places;
+        }
+
+        /**
+         * Where some nodes say that they are, although they were found elsewhere, and others were found where they say. Clients are sent there.
+         *
+         * @param given where the user knows that nodes are reached
+         */
+        public List<NodeAddress> unvisited(AddressMap given) {
+            NodeLocations found = NodeLocations.of(answers);
+            List<NodeAddress> unvisited = new ArrayList<>();
+            for (NodeRoute way : found.isElsewhere() ? List.<NodeRoute>of() : found.ways()) {
+                if (way.isMapped() && given.reachable(way.announced()).equals(way.announced())) {
+                    unvisited.add(way.announced());
+                }
+            }
+            return unvisited;
+        }
+
+        /** Troubles without those of places where no server is expected: only seeds, and members at the addresses that lead to them, count. */
+        public List<Trouble> missed(List<Trouble> troubles, List<NodeAddress> seeds) {
+            Set<String> expected = places(seeds);
+            return troubles.stream()
+                    .filter(trouble -> expected.contains(trouble.node().hostAndPort()))
+                    .toList();
+        }
+
+        private static List<NodeObservation> look(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes) {
+            return MemberViews.withoutStrangers(
+                    new Survey(watcher, routes).of(seeds),
+                    seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet()),
+                    new HashSet<>());
+        }
+    }
+
+    /**
+     * The context for readers of servers on the network: host names are looked up, and failures are logged.
+     *
+     * @param names what a node that is no member of a cluster calls the address it was asked at
+     */
+    public record ReaderContext(UnaryOperator<NodeAddress> names) implements NodeReader.Context {
+        @Override
+        public NodeAddress announced(NodeAddress reachable) {
+            return names.apply(reachable);
+        }
+
+        @Override
+        public String ipText(String host) {
+            if (IpText.isAddress(host)) {
+                return host;
+            }
+            try {
+                return InetAddress.getByName(host).getHostAddress();
+            } catch (UnknownHostException e) {
+                log().debug("{} is not known here", host, e);
+                return host;
+            }
+        }
+
+        @Override
+        public void failed(NodeAddress node, Throwable failure) {
+            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+                if (cause instanceof MalformedReplyException) {
+                    log().warn("{} answered what cannot be read: {}", node.hostAndPort(), cause.getMessage());
+                    return;
+                }
+            }
+            log().debug("{} could not be read: {}", node.hostAndPort(), failure.getMessage());
+        }
+
+        /** Only when there is something to say: what logs is loaded longer than a look at a small cluster takes. */
+        private static Logger log() {
+            return LoggerFactory.getLogger(NodeReader.class);
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package org.clusterarium.app.engine.operation;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand.BigKeys;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Measures the keys of slots with MEMORY USAGE, which for a key of many parts looks at five of them. A node is asked for a few hundred keys at a time,
+ * which takes it less than a millisecond, and serves its clients between.
+ */
+public final class KeyWeights {
+    /** Keys that are listed at once. */
+    private static final int LISTED = 5_000;
+
+    private final ClusterGateway gateway;
+    private final int databases;
+    private final ScanPace pace;
+
+    public KeyWeights(ClusterGateway gateway, int databases, ScanPace pace) {
+        this.gateway = gateway;
+        this.databases = databases;
+        this.pace = pace;
+    }
+
+    /** A big key. */
+    public record Heavy(SlotPlace place, byte[] key, long bytes, boolean isString) {
+        /** The longest time, in milliseconds, in which source and target serve no client while the key moves. */
+        public long millis() {
+            return MoveRates.millisOfKey(bytes, isString);
+        }
+
+        /** The facts for the sentence of {@link org.clusterarium.model.plan.PlanObstacle#KEY_STALLS}. */
+        public Object[] facts(NodeId owner) {
+            return new Object[] {name(), bytes >> 20, owner, TimeUnit.MILLISECONDS.toSeconds(millis() + 999)};
+        }
+
+        /** Readable with any bytes in it. */
+        public String name() {
+            return KeyName.of(key);
+        }
+    }
+
+    /**
+     * What there is.
+     *
+     * @param seen keys that were looked at
+     * @param keys of each slot that has any
+     * @param bytes of the same slots, estimated where some keys were not looked at
+     * @param isTold whether the node may be asked
+     */
+    public record Weights(
+            List<Heavy> heavy, long seen, Map<Integer, Long> keys, Map<Integer, Long> bytes, boolean isTold) {
+        /** How many keys the slots have. */
+        public long all() {
+            return keys.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        /** The worst of those that keep their master silent for longer than the others wait for it. */
+        public Optional<Heavy> stalling(long nodeTimeoutMillis) {
+            return heavy.stream()
+                    .filter(one -> one.millis() >= nodeTimeoutMillis)
+                    .max(Comparator.comparingLong(Heavy::millis));
+        }
+
+        public BigKeys bigKeys() {
+            Map<ByteBuffer, Long> bytes = new HashMap<>();
+            heavy.forEach(one -> bytes.merge(ByteBuffer.wrap(one.key()), one.bytes(), Math::max));
+            return new BigKeys(bytes);
+        }
+    }
+
+    /**
+     * Never fails: what the node does not tell is not seen.
+     *
+     * @param maxKeys of each database; with more of them some of each slot are looked at
+     */
+    public CompletionStage<Weights> at(NodeAddress node, SlotSet slots, long maxKeys) {
+        Search search = new Search(node);
+        CompletionStage<Search> underWay = CompletableFuture.completedStage(search);
+        for (int database = 0; database < databases; database++) {
+            int asked = database;
+            underWay = underWay.thenCompose(before -> new SlotKeys(gateway, databases).in(asked, node, slots))
+                    .thenCompose(counts -> search.through(asked, counts, maxKeys));
+        }
+        return underWay.exceptionally(refused -> search)
+                .thenCombine(mayAsk(node, slots), (end, isTold) -> end.found(isTold));
+    }
+
+    /** Slots without keys, and those of which the node does not tell, look the same in the counts. */
+    private CompletionStage<Boolean> mayAsk(NodeAddress node, SlotSet slots) {
+        int any = slots.ranges().getFirst().first();
+        return gateway.send(node, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(any)))
+                .thenApply(NodeReply.Int.class::isInstance)
+                .exceptionally(refused -> false);
+    }
+
+    /** One node; its parts come one after the other. */
+    private final class Search {
+        private final NodeAddress node;
+        private final List<Heavy> heavy = new ArrayList<>();
+        private final Map<Integer, Long> keys = new TreeMap<>();
+        private final Map<Integer, Sample> samples = new TreeMap<>();
+        private long seen;
+
+        Search(NodeAddress node) {
+            this.node = node;
+        }
+
+        CompletionStage<Search> through(int database, Map<Integer, Long> counts, long maxKeys) {
+            long here = counts.values().stream().mapToLong(Long::longValue).sum();
+            counts.forEach((slot, count) -> keys.merge(slot, count, Long::sum));
+            double share = Math.min(1, (double) maxKeys / Math.max(1, here));
+            CompletionStage<Search> underWay = CompletableFuture.completedStage(this);
+            List<NodeCommand> lists = new ArrayList<>();
+            List<SlotPlace> places = new ArrayList<>();
+            long listed = 0;
+            for (Map.Entry<Integer, Long> slot : counts.entrySet()) {
+                SlotPlace place = new SlotPlace(slot.getKey(), database);
+                int wanted = (int) Math.min(LISTED, Math.ceil(slot.getValue() * share));
+                if (listed + wanted > LISTED || lists.size() == SlotKeys.PIPELINE) {
+                    underWay = then(underWay, database, List.copyOf(places), List.copyOf(lists));
+                    lists.clear();
+                    places.clear();
+                    listed = 0;
+                }
+                places.add(place);
+                lists.add(place.list(wanted));
+                listed += wanted;
+            }
+            return then(underWay, database, List.copyOf(places), List.copyOf(lists));
+        }
+
+        private CompletionStage<Search> then(
+                CompletionStage<Search> before, int database, List<SlotPlace> places, List<NodeCommand> lists) {
+            return before.thenCompose(same -> gateway.sendAll(node, database, lists))
+                    .thenCompose(replies -> {
+                        List<Heavy> unweighed = new ArrayList<>();
+                        for (int i = 0; i < replies.size(); i++) {
+                            SlotPlace place = places.get(i);
+                            replies.get(i).texts().forEach(key -> unweighed.add(new Heavy(place, key, 0, false)));
+                        }
+                        return weigh(database, unweighed);
+                    });
+        }
+
+        private CompletionStage<Search> weigh(int database, List<Heavy> keys) {
+            if (keys.isEmpty()) {
+                return CompletableFuture.completedStage(this);
+            }
+            List<Heavy> part = keys.subList(0, Math.min(keys.size(), SlotKeys.PIPELINE));
+            long began = System.nanoTime();
+            return gateway.sendAll(
+                            node,
+                            database,
+                            part.stream()
+                                    .map(one -> NodeCommand.ofKey("MEMORY USAGE", one.key()))
+                                    .toList())
+                    .thenCompose(replies -> typed(database, weighed(part, replies)))
+                    .thenCompose(known -> pace.after(part.size(), System.nanoTime() - began))
+                    .thenCompose(rested -> weigh(database, keys.subList(part.size(), keys.size())));
+        }
+
+        private List<Heavy> weighed(List<Heavy> part, List<NodeReply> replies) {
+            List<Heavy> found = new ArrayList<>();
+            for (int i = 0; i < part.size(); i++) {
+                if (replies.get(i) instanceof NodeReply.Int bytes) {
+                    Heavy one = part.get(i);
+                    boolean isBig = bytes.value() >= BigKeys.MIN_BYTES;
+                    seen++;
+                    samples.merge(one.place().slot(), Sample.of(bytes.value(), isBig), Sample::plus);
+                    if (isBig) {
+                        found.add(new Heavy(one.place(), one.key(), bytes.value(), false));
+                    }
+                }
+            }
+            return found;
+        }
+
+        /** Strings travel much faster than what both ends have to take apart. */
+        private CompletionStage<Void> typed(int database, List<Heavy> found) {
+            return gateway.sendAll(
+                            node,
+                            database,
+                            found.stream()
+                                    .map(one -> NodeCommand.ofKey("TYPE", one.key()))
+                                    .toList())
+                    .thenAccept(replies -> {
+                        for (int i = 0; i < found.size(); i++) {
+                            Heavy one = found.get(i);
+                            boolean isString = replies.get(i)
+                                    .text()
+                                    .filter("string"::equals)
+                                    .isPresent();
+                            heavy.add(new Heavy(one.place(), one.key(), one.bytes(), isString));
+                        }
+                    });
+        }
+
+        /** Keys that were not looked at count as the average of the small ones. */
+        Weights found(boolean isTold) {
+            Sample all = samples.values().stream().reduce(Sample.NONE, Sample::plus);
+            Map<Integer, Long> bytes = new TreeMap<>();
+            keys.forEach((slot, count) -> {
+                Sample own = samples.getOrDefault(slot, Sample.NONE);
+                double each = own.small() > 0 ? own.averageOfSmall() : all.averageOfSmall();
+                bytes.put(slot, own.bytes() + Math.round(Math.max(0, count - own.keys()) * each));
+            });
+            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isTold);
+        }
+    }
+
+    /** Some keys of a slot. */
+    private record Sample(long keys, long bytes, long small, long smallBytes) {
+        static final Sample NONE = new Sample(0, 0, 0, 0);
+
+        static Sample of(long bytes, boolean isBig) {
+            return isBig ? new Sample(1, bytes, 0, 0) : new Sample(1, bytes, 1, bytes);
+        }
+
+        Sample plus(Sample other) {
+            return new Sample(
+                    keys + other.keys, bytes + other.bytes, small + other.small, smallBytes + other.smallBytes);
+        }
+
+        double averageOfSmall() {
+            return small == 0 ? 0 : (double) smallBytes / small;
+        }
+    }
+
+    /** How fast keys are looked at, so that clients of the servers do not notice it. Safe to share between servers. */
+    public static final class ScanPace {
+        /** No limit, for a move that has begun: its clients wait for it anyway. */
+        public static final ScanPace FREE = new ScanPace(0, SurveyProgress.NONE, 0);
+
+        private final long keysPerSecond;
+        private final SurveyProgress progress;
+        private final int nodes;
+        private final AtomicLong looked = new AtomicLong();
+
+        /**
+         * Leaves a server at least as much time for its clients as it needs for us.
+         *
+         * @param keysPerSecond of one server, at most
+         * @param nodes that are looked at
+         */
+        public ScanPace(long keysPerSecond, SurveyProgress progress, int nodes) {
+            this.keysPerSecond = keysPerSecond;
+            this.progress = progress;
+            this.nodes = nodes;
+        }
+
+        /**
+         * The next keys may be looked at when the stage ends.
+         *
+         * @param nanos that the last ones took
+         * @return a stage that fails if the result is not wanted any more
+         */
+        CompletionStage<Void> after(int keys, long nanos) {
+            if (keysPerSecond == 0) {
+                return CompletableFuture.completedStage(null);
+            }
+            if (!progress.isWanted()) {
+                return CompletableFuture.failedStage(new CancellationException("The look was called off"));
+            }
+            progress.reached(new SurveyProgress.Counts(0, nodes, looked.addAndGet(keys)));
+            long wait = Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos);
+            return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS));
+        }
+    }
+}

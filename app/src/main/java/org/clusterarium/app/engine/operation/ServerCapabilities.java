@@ -1,0 +1,491 @@
+package org.clusterarium.app.engine.operation;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.monitor.survey.KeyFormat;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
+import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.operation.MigrateCommand.BigKeys;
+import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationState.MoveConcurrency;
+import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion.Product;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * What the servers can do that take part in moves of slots: found out by asking them. Their versions count only for what cannot be asked: faults
+ * ({@link org.clusterarium.model.parse.KnownDefect}), and the formats of servers before 7.0.
+ */
+public final class ServerCapabilities {
+    /** No server was asked: every server has SETSLOT and MIGRATE. */
+    public static final ServerCapabilities MINIMAL =
+            new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED);
+
+    /**
+     * Most slots of one task of the servers: each forks its source once, and a pause throws away what of it was sent.
+     */
+    private static final int SLOTS_PER_TASK = 4_096;
+
+    /** Every time that slots change hands all nodes write it to their disks, and let their clients wait. */
+    private static final int RELAYED_PER_STEP = 256;
+
+    /** A small lab spends more time on each step and each wave than on their keys. */
+    private static final int LAB_SLOTS_PER_STEP = 1_024;
+
+    /** A node with less memory in use holds no key that MIGRATE would not bring over within its first timeout. */
+    private static final long LARGE_BYTES = 64 << 20;
+
+    /** Several sources may feed one target. A source opens and closes the slots of one step while the keys of another travel, so it never waits for us. */
+    private static final MoveConcurrency BY_MIGRATE = new MoveConcurrency(2, 16);
+
+    /** A source of MIGRATESLOTS has one job, for cancelling ends all of them; a target may take from several. */
+    private static final MoveConcurrency PUSHED = new MoveConcurrency(1, 8);
+
+    private final Map<NodeId, ServerFeatures> said;
+    private final Set<NodeId> withOpenSlots;
+    private final Set<Route> relayed;
+    private final PeerPorts ports;
+    /** By their targets, slots that the servers have failed to move by themselves, or should not. */
+    private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
+
+    private ServerCapabilities(
+            Map<NodeId, ServerFeatures> said, Set<NodeId> withOpenSlots, Set<Route> relayed, PeerPorts ports) {
+        this.ports = ports;
+        this.said = said;
+        this.withOpenSlots = withOpenSlots;
+        this.relayed = relayed;
+    }
+
+    /**
+     * Asks both ends of each move, and of each copy that a replica will take of its master. Blocks until all have answered; who does not tell
+     * what it can do has no skills.
+     *
+     * @param plan for nodes that are about to join
+     * @param steps as they will be carried out
+     * @param now the cluster as its nodes describe themselves
+     * @throws IllegalStateException if a node gives no answer, if keys would move to a node that does not have their database or cannot read them,
+     *     or if a node would follow a master whose data it cannot read
+     */
+    public static ServerCapabilities ask(
+            OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {
+        Set<Route> routes = new LinkedHashSet<>();
+        Set<Route> copies = new LinkedHashSet<>();
+        Set<Route> compared = new LinkedHashSet<>();
+        // these may come back with another version, and are looked at then
+        Set<NodeId> restarted = steps.stream()
+                .flatMap(step ->
+                        step instanceof PlanStep.VerifyRestart verify ? verify.nodes().stream() : Stream.empty())
+                .collect(Collectors.toSet());
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.MoveSlots moved) {
+                routes.add(new Route(moved.move().source(), moved.move().target()));
+            } else if (step instanceof PlanStep.MoveKeys moved) {
+                routes.add(new Route(moved.source(), moved.owner()));
+            } else if (step instanceof PlanStep.Replicate replicate && !restarted.contains(replicate.node())) {
+                copies.add(new Route(replicate.master(), replicate.node()));
+            } else if (step instanceof PlanStep.DeleteCopies delete) {
+                // nothing travels, but each of their databases is looked at
+                compared.add(new Route(delete.node(), delete.owner()));
+            } else if (step instanceof PlanStep.DeleteSlots delete) {
+                compared.add(new Route(delete.node(), delete.node()));
+            }
+        }
+        NodeRoutes addresses = new NodeRoutes(now, plan.nodes(), context.secrets());
+        Map<Route, CompletableFuture<Boolean>> relays = new LinkedHashMap<>();
+        routes.forEach(way -> relays.put(
+                way,
+                context.gateway()
+                        .canRelay(addresses.addressOf(way.source()), addresses.addressOf(way.target()))
+                        .toCompletableFuture()));
+        Map<String, CompletableFuture<List<NodeReply>>> ports =
+                PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
+        ServerCapabilities asked = new ServerCapabilities(
+                ask(context, addresses, Stream.of(routes, copies, compared).flatMap(Set::stream)),
+                new TreeSet<>(now.nodes().stream()
+                        .filter(node -> !node.openSlots().isEmpty())
+                        .map(ClusterNode::id)
+                        .toList()),
+                relays.keySet(),
+                PeerPorts.of(ports));
+        TargetReplicas replicas = new TargetReplicas(
+                context.gateway(), now, routes.stream().map(Route::target).toList());
+        routes.stream()
+                .map(Route::target)
+                .distinct()
+                .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
+        steps.forEach(step -> asked.requireWay(context, step, addresses, now));
+        routes.forEach(way -> asked.requireKeys(way, plan.kind(), replicas));
+        copies.forEach(asked::requireDatabases);
+        copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
+        relays.entrySet()
+                .removeIf(way -> !way.getValue().join()
+                        || !hasFewKeys(
+                                now.node(way.getKey().source()),
+                                asked.of(way.getKey().source())));
+        return asked;
+    }
+
+    private void noteUnreadable(ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
+        if (known(target).contains("MIGRATESLOTS")) {
+            unreadable.put(
+                    target,
+                    replicas.predateSlotMigration(target)
+                            ? SlotSet.ALL
+                            : failedImports(gateway, addresses.addressOf(target)));
+        }
+    }
+
+    /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */
+    private static SlotSet failedImports(ClusterGateway gateway, NodeAddress target) {
+        return ServerQuery.send(gateway, target, List.of(NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS")))
+                .toCompletableFuture()
+                .join()
+                .stream()
+                .flatMap(reply -> ServerTask.list(reply).stream())
+                .filter(ServerTask::isUnreadable)
+                .map(ServerTask::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+    }
+
+    /** Known now, and not when a slot is open. */
+    private void requireWay(OperationContext context, PlanStep step, NodeRoutes addresses, ClusterTopology now) {
+        if (step instanceof PlanStep.MoveSlots moved) {
+            if (!driver(moved.move()).isAtomic()) {
+                ports.between(
+                        addresses.addressOf(moved.move().source()),
+                        addresses.addressOf(moved.move().target()));
+            } else {
+                requireShown(context, moved.move().target(), addresses, now);
+            }
+            requireWrites(moved.move().source(), moved.move().target());
+        } else if (step instanceof PlanStep.MoveKeys moved) {
+            requireWrites(moved.source(), moved.owner());
+        } else if (step instanceof PlanStep.ImportKeys keys) {
+            List<NodeAddress> masters = masters(addresses, now);
+            KeyFormat.require(context.gateway(), keys.source(), masters);
+            masters.forEach(master -> ports.between(keys.source(), master));
+        }
+    }
+
+    /** Servers that move slots by themselves delete first what the target has of them: a client may have written it. */
+    private void requireShown(OperationContext context, NodeId target, NodeRoutes addresses, ClusterTopology now) {
+        long hidden = now.node(target)
+                .flatMap(node -> of(target)
+                        .version()
+                        .map(version ->
+                                MasterProbes.hiddenKeys(context.gateway(), addresses.addressOf(target), node, version)))
+                .orElse(0L);
+        if (hidden > 0) {
+            throw new RefusedException(PlanObstacle.KEYS_HIDDEN, target, hidden);
+        }
+    }
+
+    /**
+     * MIGRATE writes at both ends, and clients write to the new owner. Memory counts only there: a master that is full gives slots away to have room again.
+     */
+    private void requireWrites(NodeId source, NodeId target) {
+        requireWrites(target, of(target).refusals());
+        if (of(source).keys() > 0) {
+            Set<WriteObstacle> others = new TreeSet<>(of(source).refusals());
+            others.remove(WriteObstacle.MEMORY);
+            requireWrites(source, others);
+        }
+    }
+
+    private static void requireWrites(NodeId node, Set<WriteObstacle> refusals) {
+        refusals.stream().findFirst().ifPresent(why -> {
+            throw new RefusedException(
+                    switch (why) {
+                        case SNAPSHOT, APPEND_ONLY_FILE -> PlanObstacle.CANNOT_SAVE;
+                        case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
+                        case MEMORY -> PlanObstacle.MEMORY_FULL;
+                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE, AOF_MISSING ->
+                            PlanObstacle.WRITES_PAUSED;
+                    },
+                    node);
+        });
+    }
+
+    /** All that send or take keys. */
+    private static Set<NodeAddress> peers(
+            Set<Route> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
+        Set<NodeAddress> peers = new LinkedHashSet<>();
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.ImportKeys keys) {
+                peers.add(keys.source());
+                peers.addAll(masters(addresses, now));
+            }
+        }
+        routes.forEach(
+                way -> peers.addAll(List.of(addresses.addressOf(way.source()), addresses.addressOf(way.target()))));
+        return peers;
+    }
+
+    private static List<NodeAddress> masters(NodeRoutes addresses, ClusterTopology now) {
+        return now.masters().stream()
+                .map(master -> addresses.addressOf(master.id()))
+                .toList();
+    }
+
+    /** Whether nearly every slot has no more keys than are relayed. */
+    private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures said) {
+        return node.filter(source -> said.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
+                .isPresent();
+    }
+
+    /** Keys, or a copy of all data, go from the one to the other. */
+    private record Route(NodeId source, NodeId target) {}
+
+    private static Map<NodeId, ServerFeatures> ask(
+            OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
+        Map<NodeId, CompletableFuture<List<NodeReply>>> asked = new TreeMap<>();
+        routes.flatMap(way -> Stream.of(way.source(), way.target()))
+                .forEach(node -> asked.computeIfAbsent(
+                        node,
+                        unasked -> ServerQuery.send(
+                                        context.gateway(), addresses.addressOf(node), ServerFeatures.QUESTIONS)
+                                .toCompletableFuture()));
+        Map<NodeId, ServerFeatures> said = new TreeMap<>();
+        asked.forEach(
+                (node, replies) -> said.put(node, ServerFeatures.of(ServerQuery.requireAnswers(node, replies.join()))));
+        return said;
+    }
+
+    private ServerFeatures of(NodeId node) {
+        return said.getOrDefault(node, ServerFeatures.SILENT);
+    }
+
+    private void requireKeys(Route way, PlanKind kind, TargetReplicas replicas) {
+        ServerFeatures source = of(way.source());
+        ServerFeatures target = of(way.target());
+        if (target.tells() && source.filled() > target.databases()) {
+            throw new RefusedException(PlanObstacle.TOO_FEW_DATABASES, way.source(), source.filled() - 1, way.target());
+        }
+        if (source.keys() > 0) {
+            requireFormat(PlanObstacle.KEYS_TOO_NEW, way, RdbVersions::takesKeysOf);
+            // a repair or a roll-back must be able to close slots. An old replica must not prevent that
+            if (kind != PlanKind.FIX && kind != PlanKind.UNDO) {
+                replicas.requireFormat(way.source(), source.format(), way.target());
+            }
+        }
+    }
+
+    /** A replica ends as soon as it gets a key of a database that it does not have. */
+    private void requireDatabases(Route way) {
+        ServerFeatures master = of(way.source());
+        ServerFeatures replica = of(way.target());
+        if (replica.tells() && master.databases() > replica.databases()) {
+            throw new RefusedException(
+                    PlanObstacle.FEWER_DATABASES, way.target(), replica.databases(), way.source(), master.databases());
+        }
+    }
+
+    private void requireFormat(PlanObstacle obstacle, Route way, BiPredicate<RdbVersions, RdbVersions> reads) {
+        KeyFormat source = format(way.source());
+        KeyFormat target = format(way.target());
+        if (target.cannotRead(source, reads)) {
+            throw new RefusedException(obstacle, way.source(), source.name(), way.target(), target.name());
+        }
+    }
+
+    /** The format in which the node sends keys. */
+    public KeyFormat format(NodeId node) {
+        return of(node).format();
+    }
+
+    /**
+     * How slots are moved between two nodes. Where slots are open, servers refuse to move any by themselves; those are brought to their end by
+     * the commands that opened them. Nor do servers move them where the target could have to evict its own keys for those of the source, or would
+     * lose function libraries, or where they have failed before.
+     */
+    public MoveDriver driver(SlotMove move) {
+        return withOpenSlots.contains(move.source())
+                        || withOpenSlots.contains(move.target())
+                        || mightBeEmptied(move)
+                        || !unreadable
+                                .getOrDefault(move.target(), SlotSet.EMPTY)
+                                .and(move.slots())
+                                .isEmpty()
+                        || !replacedFunctions(move).isEmpty()
+                ? MoveDriver.SETSLOT
+                : MoveDriver.choose(known(move.source()), known(move.target()));
+    }
+
+    private boolean mightBeEmptied(SlotMove move) {
+        ServerFeatures target = of(move.target());
+        return target.evicts()
+                && of(move.source()).usedBytes() > target.roomBytes()
+                && target.version().filter(KnownDefect.TARGET_EMPTIED::affects).isPresent();
+    }
+
+    /** Whether the node was at its limit already, as a cache usually is. */
+    public boolean isNearlyFull(NodeId node) {
+        ServerFeatures server = of(node);
+        return server.roomBytes() < Long.MAX_VALUE
+                && NodeInfo.isNearlyFull(server.usedBytes(), server.usedBytes() + server.roomBytes());
+    }
+
+    /** Targets that have no room for all that their sources hold. */
+    public Set<NodeId> targetsThatMayFill(Plan plan) {
+        Map<NodeId, Set<NodeId>> sources = new TreeMap<>();
+        plan.moves().stream()
+                .filter(move -> of(move.source()).keys() > 0)
+                .forEach(move -> sources.computeIfAbsent(move.target(), first -> new TreeSet<>())
+                        .add(move.source()));
+        return sources.entrySet().stream()
+                .filter(target -> target.getValue().stream()
+                                .mapToLong(source -> of(source).usedBytes())
+                                .sum()
+                        > of(target.getKey()).roomBytes())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Function libraries of the target in whose place the servers would put those of the source. */
+    public List<String> replacedFunctions(SlotMove move) {
+        ServerFeatures target = of(move.target());
+        Map<String, String> ofSource = of(move.source()).functions();
+        return target.version().filter(KnownDefect.FUNCTIONS_REPLACED::affects).isEmpty()
+                ? List.of()
+                : target.functions().entrySet().stream()
+                        .filter(library ->
+                                !library.getValue().equals(ofSource.getOrDefault(library.getKey(), library.getValue())))
+                        .map(Map.Entry::getKey)
+                        .toList();
+    }
+
+    /**
+     * Keys that come would cost a target others that it has, or fill it.
+     *
+     * @throws IllegalStateException if it has no room for so many bytes
+     */
+    public void requireRoom(NodeId target, long arrivingBytes) {
+        ServerFeatures server = of(target);
+        if (arrivingBytes > server.roomBytes()) {
+            throw new RefusedException(
+                    server.evicts() ? PlanObstacle.TARGET_EVICTS : PlanObstacle.TARGET_FILLS,
+                    target,
+                    server.roomBytes() >> 20,
+                    Math.max(1, arrivingBytes >> 20));
+        }
+    }
+
+    private Set<String> known(NodeId node) {
+        return of(node).migrations();
+    }
+
+    /** Whether slots with few keys are best handed over by way of this process. */
+    public boolean canRelay(SlotMove move) {
+        return !driver(move).isAtomic() && relayed.contains(new Route(move.source(), move.target()));
+    }
+
+    /** Whether source or target wait for their replicas whenever one of these slots is marked. */
+    public boolean waitsForReplicas(SlotMove move, ClusterTopology now) {
+        return !driver(move).isAtomic()
+                && Stream.of(move.source(), move.target())
+                        .anyMatch(node -> !now.replicasOf(node).isEmpty()
+                                && of(node).version()
+                                        .filter(KnownDefect.SETSLOT_WAITS::affects)
+                                        .isPresent());
+    }
+
+    /** Whether {@link #canRelay} holds for any move. */
+    public boolean canRelay() {
+        return !relayed.isEmpty();
+    }
+
+    /** Whether the node may hold a big key at all. */
+    public boolean hasRoomForBigKeys(NodeId node) {
+        return of(node).usedBytes() >= BigKeys.MIN_BYTES;
+    }
+
+    /** Whether the node may hold keys for which the usual batches and timeouts are not made. */
+    public boolean mayHoldBigKeys(NodeId node) {
+        return of(node).usedBytes() >= LARGE_BYTES;
+    }
+
+    /** How long the node may keep silent before the others take it for dead, in milliseconds; very long if it does not tell. */
+    public long nodeTimeoutMillis(NodeId node) {
+        return of(node).nodeTimeoutMillis();
+    }
+
+    /** Whether the node may hold a key for which MIGRATE takes longer than that. */
+    public boolean mayStall(NodeId node) {
+        return of(node).mayHoldKeyThatStalls();
+    }
+
+    /** Where the nodes of a plan are, with the ports by which these servers send keys to each other. */
+    public NodeRoutes routes(ClusterTopology now, Plan plan, SecretSupplier secrets) {
+        return new NodeRoutes(now, plan.nodes(), secrets, ports);
+    }
+
+    /** How many databases the server has that has most of them, at least 1. */
+    public int databases() {
+        return said.values().stream().mapToInt(ServerFeatures::databases).max().orElse(1);
+    }
+
+    /** How many slots a step should have at most. */
+    public int slotsPerStep() {
+        if (isSmallLab()) {
+            return LAB_SLOTS_PER_STEP;
+        }
+        return anyMovesByItself() ? SLOTS_PER_TASK : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
+    }
+
+    /** How many slots of a move are open at once: those that are relayed are so for milliseconds. A person may wish for fewer than usual. */
+    public int openSlots(SlotMove move, int wanted) {
+        int most = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
+        return wanted >= RunnerOptions.DEFAULT.openSlots() ? most : wanted;
+    }
+
+    /** Whether all servers are Java nodes with so little data that a large wave is soon closed again. */
+    private boolean isSmallLab() {
+        return !said.isEmpty()
+                && said.values().stream()
+                        .allMatch(server -> server.usedBytes() < LARGE_BYTES
+                                && server.version()
+                                        .filter(version -> version.product() == Product.CLUSTERARIUM)
+                                        .isPresent());
+    }
+
+    /** How many moves run beside each other: a server with CLUSTER MIGRATION takes part in one only. */
+    public MoveConcurrency concurrency() {
+        boolean allPush =
+                said.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
+        return !anyMovesByItself() ? BY_MIGRATE : allPush ? PUSHED : MoveConcurrency.DISJOINT;
+    }
+
+    private boolean anyMovesByItself() {
+        return said.values().stream().anyMatch(one -> !one.migrations().isEmpty());
+    }
+}

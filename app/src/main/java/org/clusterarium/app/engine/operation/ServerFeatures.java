@@ -1,0 +1,160 @@
+package org.clusterarium.app.engine.operation;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.KeyFormat;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
+import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.WriteCheck;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.preview.MoveRates;
+
+/**
+ * What one server says of itself.
+ *
+ * @param migrations sub-commands of CLUSTER by which it moves slots itself, without those that a known defect forbids
+ * @param functions the code of its function libraries by their names; none if it does not tell
+ * @param databases how many it has; in cluster mode one, but for {@code cluster-databases} of Valkey 9; as many as are in use if it does not tell
+ * @param filled how many of them are in use, empty ones between them included
+ * @param tells whether it says how many it has
+ * @param usedBytes of memory; 0 if it does not tell
+ * @param roomBytes memory that it can take until its {@code maxmemory}; {@link Long#MAX_VALUE} without one
+ * @param evicts whether it deletes keys then, as its {@code maxmemory-policy} says; otherwise it refuses writes
+ * @param keys of all databases
+ * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if it does not tell
+ * @param refusals why it refuses writes, if it does
+ */
+public record ServerFeatures(
+        KeyFormat format,
+        Set<String> migrations,
+        Map<String, String> functions,
+        int databases,
+        int filled,
+        boolean tells,
+        long usedBytes,
+        long roomBytes,
+        boolean evicts,
+        long keys,
+        long nodeTimeoutMillis,
+        Set<WriteObstacle> refusals) {
+    /** Answered with what {@link #libraries} reads. */
+    public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
+
+    /** The features assumed of a server that may not tell, or was not asked. */
+    static final ServerFeatures SILENT = new ServerFeatures(
+            KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
+
+    /** A server that moves slots by itself sends large values as these commands. A target that has renamed one of them drops the keys. */
+    private static final List<String> COPY_COMMANDS = List.of(
+            "SET", "RPUSH", "SADD", "ZADD", "HMSET", "HPEXPIREAT", "XADD", "XSETID", "XGROUP", "XCLAIM", "PEXPIREAT");
+
+    /** To be sent together; {@link #of} takes the replies. */
+    static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    Stream.of(
+                            MasterProbes.SLOT_MOVE_QUESTION,
+                            NodeCommand.of("INFO"),
+                            NodeCommand.of("CONFIG", "GET", "cluster-databases"),
+                            NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
+                            NodeCommand.of("CONFIG", "GET", "databases"),
+                            NodeCommand.of("INFO", "commandstats"),
+                            LIBRARIES,
+                            KeyFormat.QUESTION,
+                            NodeCommand.of(
+                                    "COMMAND",
+                                    Stream.concat(Stream.of("INFO"), COPY_COMMANDS.stream())
+                                            .toArray(String[]::new))),
+                    WriteCheck.SETTINGS.stream().map(setting -> NodeCommand.of("CONFIG", "GET", setting)))
+            .toList();
+
+    private static final int FIRST_SETTING = QUESTIONS.size() - WriteCheck.SETTINGS.size();
+
+    /** Commands that run a script, as INFO counts them. */
+    private static final List<String> SCRIPTS = List.of("cmdstat_eval", "cmdstat_evalsha");
+
+    static ServerFeatures of(List<NodeReply> replies) {
+        InfoReply info = InfoReply.of(replies.get(1));
+        SortedMap<Integer, Long> keys = info.keysByDatabase();
+        int filled = keys.isEmpty() ? 1 : keys.lastKey() + 1;
+        boolean isAlone = info.number("cluster_enabled").orElse(1) == 0;
+        NodeReply told = replies.get(isAlone ? 4 : 2);
+        int databases = (int) Math.max(filled, told.parameter().orElse(1L));
+        Optional<ReportedVersion> version = ReportedVersion.of(info);
+        boolean mixes = databases > 1
+                && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
+        InfoReply used = InfoReply.of(replies.get(5));
+        boolean loses = runsScriptsInTransactions(used)
+                        && version.filter(KnownDefect.TRANSACTIONS_TORN::affects)
+                                .isPresent()
+                || used.text("cmdstat_msetex").isPresent()
+                        && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
+        return new ServerFeatures(
+                KeyFormat.of(info, replies.get(7)),
+                mixes || loses || lacksCopyCommand(replies.get(8))
+                        ? Set.of()
+                        : MasterProbes.slotMoveCommands(replies.get(0)),
+                libraries(replies.get(6)),
+                databases,
+                filled,
+                told instanceof NodeReply.Array,
+                info.number("used_memory").orElse(0),
+                room(info),
+                info.text("maxmemory_policy")
+                        .filter(policy -> !policy.equals("noeviction"))
+                        .isPresent(),
+                keys.values().stream().mapToLong(Long::longValue).sum(),
+                replies.get(3).parameter().orElse(Long.MAX_VALUE),
+                WriteCheck.refusals(
+                        NodeFacts.of(NodeInfo.of(info), false),
+                        ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
+    }
+
+    private static boolean lacksCopyCommand(NodeReply described) {
+        return described.items().size() == COPY_COMMANDS.size()
+                && described.items().stream()
+                        .anyMatch(command -> command.items().isEmpty());
+    }
+
+    Optional<ReportedVersion> version() {
+        return format.version();
+    }
+
+    /** The code of each function library by its name; none from servers before 7.0. */
+    public static Map<String, String> libraries(NodeReply reply) {
+        Map<String, String> libraries = new LinkedHashMap<>();
+        for (NodeReply library : reply.items()) {
+            Map<String, NodeReply> fields = library.fields();
+            if (fields.get("library_name") instanceof NodeReply.Text name
+                    && fields.get("library_code") instanceof NodeReply.Text code) {
+                libraries.put(name.exact(), code.exact());
+            }
+        }
+        return libraries;
+    }
+
+    private static long room(InfoReply info) {
+        long most = info.number("maxmemory").orElse(0);
+        return most > 0 ? Math.max(0, most - info.number("used_memory").orElse(0)) : Long.MAX_VALUE;
+    }
+
+    /** Whether it may: it has run scripts, and transactions. */
+    private static boolean runsScriptsInTransactions(InfoReply used) {
+        return used.text("cmdstat_exec").isPresent()
+                && SCRIPTS.stream().anyMatch(script -> used.text(script).isPresent());
+    }
+
+    /** Whether a key could be so big that MIGRATE stops the server for longer than the others wait before they take it for dead. */
+    boolean mayHoldKeyThatStalls() {
+        return MoveRates.millisOfKey(usedBytes, false) >= nodeTimeoutMillis;
+    }
+}

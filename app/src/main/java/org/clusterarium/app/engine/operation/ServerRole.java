@@ -1,0 +1,29 @@
+package org.clusterarium.app.engine.operation;
+
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** The master of a server outside a cluster, and the commands that change it. */
+public final class ServerRole {
+    /** Writes the role into the server's file, so that a restart does not undo it. A refusal is harmless: there is no file. */
+    public static final NodeCommand REMEMBER = NodeCommand.of("CONFIG", "REWRITE");
+
+    private ServerRole() {}
+
+    /** Whether a server is a replica of this master, by what it says of itself. */
+    public static boolean follows(NodeInfo server, NodeAddress master) {
+        return !server.master() && server.masterAddress().hostAndPort().equals(master.hostAndPort());
+    }
+
+    /** To be sent in this order; the reply to the first tells whether it worked. */
+    public static List<NodeCommand> follow(NodeAddress master) {
+        return List.of(NodeCommand.of("REPLICAOF", master.host(), Integer.toString(master.port())), REMEMBER);
+    }
+
+    /** As {@link #follow}, for being a master. */
+    public static List<NodeCommand> becomeMaster() {
+        return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), REMEMBER);
+    }
+}

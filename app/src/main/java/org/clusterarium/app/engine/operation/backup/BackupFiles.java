@@ -1,0 +1,300 @@
+package org.clusterarium.app.engine.operation.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.app.engine.connect.DataSource;
+import org.clusterarium.app.engine.storage.Json;
+import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.embeddednode.driver.BusyFiles;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * A backup's folder: an RDB file for each shard and {@code nodes.json}, named and laid out as {@code redis-cli --cluster backup} does
+ * ({@code redis-cli.c}, clusterManagerGetNodeRDBFilename, clusterManagerNodeGetJSON). Files are whole or absent, and only their owner may
+ * read them.
+ */
+public final class BackupFiles {
+    private static final String NODES = "nodes.json";
+    /** The description of a backup that is being replaced. */
+    private static final String FORMER_NODES = "nodes.before.json";
+
+    private static final Pattern DATA = Pattern.compile("redis-node-(.*)-(\\d{1,5})-([0-9a-f]{40})\\.rdb");
+
+    private final Path folder;
+
+    public BackupFiles(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Blocks until the data are on the disk and have been read back.
+     *
+     * @return whether a restore can read them
+     * @throws RefusedException if they are damaged; an earlier backup in the folder then stays
+     */
+    public Verification save(DataSource data, NodeAddress from, NodeAddress master, NodeId masterId)
+            throws IOException {
+        Path file = folder.resolve(String.format(
+                Locale.ROOT,
+                "redis-node-%s-%d-%s.rdb",
+                master.host().replace(':', '_'),
+                master.port(),
+                masterId.value()));
+        return write(file, part -> {
+            try (OutputStream sink = Files.newOutputStream(part)) {
+                data.download(from, sink);
+            }
+            Verification result = BackupScan.readBack(part, file.getFileName().toString());
+            retire();
+            return result;
+        });
+    }
+
+    /** From now on the folder has data of two backups. Until the new one is whole, neither may be restored. */
+    private void retire() throws IOException {
+        try {
+            BusyFiles.move(folder.resolve(NODES), folder.resolve(FORMER_NODES));
+        } catch (NoSuchFileException done) {
+            // by the first shard, or there was no backup
+        }
+    }
+
+    /** Ends the backup: files of the one that it replaces go, which otherwise stay behind when another node has become master meanwhile. */
+    public void save(ClusterTopology topology) throws IOException {
+        for (Path stale : replaced()) {
+            BusyFiles.delete(stale);
+        }
+        byte[] text = Json.indented(topology.nodes().stream().map(Described::of).toList());
+        write(folder.resolve(NODES), part -> Files.write(part, text));
+        BusyFiles.delete(folder.resolve(FORMER_NODES));
+    }
+
+    /** Data of nodes that the earlier backup names, and that are not newer than it. */
+    private List<Path> replaced() throws IOException {
+        Path before = folder.resolve(FORMER_NODES);
+        if (!Files.exists(before)) {
+            return List.of();
+        }
+        FileTime made = Files.getLastModifiedTime(before);
+        List<Path> stale = new ArrayList<>();
+        for (String id : ids(before)) {
+            for (Path file : files("redis-node-*-" + id + ".rdb")) {
+                if (Files.getLastModifiedTime(file).compareTo(made) <= 0) {
+                    stale.add(file);
+                }
+            }
+        }
+        return stale;
+    }
+
+    private static List<String> ids(Path nodes) throws IOException {
+        try {
+            return new ObjectMapper()
+                    .readTree(nodes.toFile()).findValuesAsText("name").stream()
+                            .filter(NodeId::isValid)
+                            .toList();
+        } catch (JsonProcessingException notOfABackup) {
+            return List.of();
+        }
+    }
+
+    /**
+     * The data of one shard.
+     *
+     * @param slots that it owned; keys of other slots in the file are copies that were left behind
+     */
+    public record Shard(Path file, SlotSet slots) {}
+
+    /**
+     * What there is to restore. A failover while the backup was made leaves a file with the id of the former master.
+     *
+     * @throws RefusedException if the data of a shard are missing, or the folder has append-only files
+     */
+    public List<Shard> shards() throws IOException {
+        Path nodes = folder.resolve(NODES);
+        if (Files.isRegularFile(folder)) {
+            return List.of(new Shard(folder, SlotSet.ALL));
+        }
+        List<Path> all = files("*.rdb");
+        if (!Files.exists(nodes)) {
+            requireNoAppendOnly(all);
+            if (all.size() == 1 && !isOfCluster(all.getFirst())) {
+                return List.of(new Shard(all.getFirst(), SlotSet.ALL));
+            }
+            throw new RefusedException(
+                    all.isEmpty() ? PlanObstacle.BACKUP_ABSENT : PlanObstacle.BACKUP_UNFINISHED, folder);
+        }
+        JsonNode described;
+        try {
+            described = new ObjectMapper().readTree(nodes.toFile());
+        } catch (JsonProcessingException e) {
+            throw new RefusedException(PlanObstacle.BACKUP_DAMAGED, NODES, String.valueOf(e.getOriginalMessage()));
+        }
+        List<Shard> shards = new ArrayList<>();
+        for (JsonNode master : described) {
+            SlotSet slots = slots(master);
+            if (!slots.isEmpty()) {
+                shards.add(new Shard(file(master, described, slots), slots));
+            }
+        }
+        if (shards.isEmpty()) {
+            throw new RefusedException(PlanObstacle.BACKUP_ABSENT, folder);
+        }
+        return shards;
+    }
+
+    /** Refuses an {@code appendonlydir}, and the folder of a server that has one. Their RDB files lack the latest writes. */
+    private void requireNoAppendOnly(List<Path> snapshots) throws IOException {
+        boolean isAppendOnly = !files("*.{aof,aof.manifest,base.rdb}").isEmpty();
+        for (Path inner : files("*")) {
+            isAppendOnly |= Files.isReadable(inner)
+                    && !new BackupFiles(inner).files("*.manifest").isEmpty();
+        }
+        if (isAppendOnly) {
+            boolean hasDump =
+                    snapshots.stream().anyMatch(file -> !file.toString().endsWith(".base.rdb"));
+            throw new RefusedException(
+                    hasDump ? PlanObstacle.RDB_BESIDE_APPEND_ONLY : PlanObstacle.RDB_APPEND_ONLY, folder);
+        }
+    }
+
+    /** Whether the data are those of one shard. A backup of a server outside a cluster needs no description, and its id is made of its address. */
+    private static boolean isOfCluster(Path file) {
+        Matcher name = DATA.matcher(file.getFileName().toString());
+        return name.matches()
+                && !AddressId.of(NodeAddress.of(name.group(1).replace('_', ':'), Integer.parseInt(name.group(2))))
+                        .value()
+                        .equals(name.group(3));
+    }
+
+    private static SlotSet slots(JsonNode node) {
+        BitSet slots = new BitSet();
+        for (JsonNode range : node.path("slots")) {
+            int first = range.path(0).asInt(-1);
+            int last = range.path(1).asInt(-1);
+            if (first < 0 || last < first || last >= HashSlot.COUNT) {
+                throw new RefusedException(PlanObstacle.BACKUP_DAMAGED, NODES, "slots " + range);
+            }
+            slots.set(first, last + 1);
+        }
+        return SlotSet.ofBits(slots);
+    }
+
+    private Path file(JsonNode master, JsonNode all, SlotSet slots) throws IOException {
+        String id = master.path("name").asText();
+        List<String> ids = new ArrayList<>(List.of(id));
+        for (JsonNode other : all) {
+            if (other.path("replicate").asText().equals(id)) {
+                ids.add(other.path("name").asText());
+            }
+        }
+        for (String one : ids) {
+            List<Path> files = NodeId.isValid(one) ? files("redis-node-*-" + one + ".rdb") : List.of();
+            if (!files.isEmpty()) {
+                return files.getFirst();
+            }
+        }
+        throw new RefusedException(PlanObstacle.BACKUP_INCOMPLETE, slots, "redis-node-*-" + id + ".rdb");
+    }
+
+    private List<Path> files(String pattern) throws IOException {
+        List<Path> found = new ArrayList<>();
+        if (Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
+                files.forEach(found::add);
+            }
+        }
+        Collections.sort(found);
+        return found;
+    }
+
+    private interface Content<T> {
+        T to(Path part) throws IOException;
+    }
+
+    private <T> T write(Path file, Content<T> content) throws IOException {
+        OwnerOnly.folder(folder);
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        BusyFiles.delete(part);
+        OwnerOnly.create(part);
+        try {
+            T result = content.to(part);
+            try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+            BusyFiles.move(part, file);
+            return result;
+        } finally {
+            BusyFiles.delete(part);
+        }
+    }
+
+    /** A node in the form of {@code redis-cli --cluster backup}. */
+    record Described(
+            NodeId name,
+            String host,
+            int port,
+            @JsonInclude Optional<NodeId> replicate,
+            List<List<Integer>> slots,
+            @JsonProperty("slots_count") int slotsCount,
+            String flags,
+            @JsonProperty("current_epoch") long currentEpoch,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, NodeId> migrating,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, NodeId> importing) {
+        static Described of(ClusterNode node) {
+            return new Described(
+                    node.id(),
+                    node.address().host(),
+                    node.address().port(),
+                    node.masterId(),
+                    node.slots().ranges().stream()
+                            .map(range -> List.of(range.first(), range.last()))
+                            .toList(),
+                    node.slots().size(),
+                    node.isMaster() ? "master" : "slave",
+                    node.configEpoch(),
+                    open(node, OpenSlot.Direction.MIGRATING),
+                    open(node, OpenSlot.Direction.IMPORTING));
+        }
+
+        private static Map<Integer, NodeId> open(ClusterNode node, OpenSlot.Direction direction) {
+            Map<Integer, NodeId> peers = new TreeMap<>();
+            node.openSlots().stream()
+                    .filter(open -> open.direction() == direction)
+                    .forEach(open -> peers.put(open.slot(), open.peer()));
+            return peers;
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package org.clusterarium.app.engine.operation.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.app.engine.connect.DataSource;
+import org.clusterarium.app.engine.keys.ShardFile;
+import org.clusterarium.app.engine.keys.WorkerPool;
+import org.clusterarium.embeddednode.data.rdb.RdbFile;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.HashSlot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the keys of a backup to the masters that own their slots. A master that fails over or is started again may have lost keys that it had confirmed,
+ * so all keys of its slots are sent again, until no master has changed.
+ */
+public final class DataRestore {
+    private static final long PAUSE_MILLIS = 200;
+    /** Long enough for a failover with the default node timeout, or the restart of a server. */
+    private static final long TIMEOUT_MILLIS = 60_000;
+
+    /** How long a server may be silent while it is at work on a large value. */
+    private static final long SILENCE_MILLIS = 30_000;
+
+    private static final List<String> MOVED = List.of("MOVED", "ASK", "READONLY");
+
+    /** While a master fails over. */
+    private static final Set<PlanObstacle> PASSING = Set.of(PlanObstacle.NO_OWNER, PlanObstacle.GIVES_NO_ANSWER);
+
+    private final TargetCluster cluster;
+    private final DataSource data;
+    private final PlanStep.RestoreData step;
+    private final Runnable progressed;
+    private final AtomicLong sentKeys = new AtomicLong();
+    private final Map<Path, ShardUpload.Sent> sent = new HashMap<>();
+    /** The process that has the keys of each slot. */
+    private final TargetCluster.@Nullable Owner[] holders = new TargetCluster.Owner[HashSlot.COUNT];
+
+    private volatile boolean isStopping;
+    /** Whether no master takes keys any more. */
+    private volatile boolean isVain;
+
+    private volatile Optional<Reason> awaited = Optional.empty();
+
+    /**
+     * @param progressed is called now and then while keys travel
+     */
+    public DataRestore(TargetCluster cluster, DataSource data, PlanStep.RestoreData step, Runnable progressed) {
+        this.cluster = cluster;
+        this.data = data;
+        this.step = step;
+        this.progressed = progressed;
+    }
+
+    /** Keys that the servers have confirmed; more than there are if some were sent again. */
+    public long sentKeys() {
+        return sentKeys.get();
+    }
+
+    /** What it waits for; empty while keys travel. */
+    public Optional<Reason> awaited() {
+        return awaited;
+    }
+
+    /** Asks for an end as soon as possible. */
+    public void stop() {
+        isStopping = true;
+    }
+
+    /**
+     * Blocks.
+     *
+     * @return whether all keys are there; false if it was stopped
+     * @throws RefusedException if a file is damaged, or the servers do not take the keys
+     */
+    public boolean run() throws IOException {
+        List<BackupFiles.Shard> shards = new BackupFiles(Path.of(step.folder())).shards();
+        long troubledSince = System.nanoTime();
+        while (!isStopping) {
+            Optional<Reason> trouble;
+            try {
+                TargetCluster.Owner[] owners = cluster.owners();
+                BitSet wanted = changed(owners);
+                if (wanted.isEmpty()) {
+                    Optional<Reason> missing = missing();
+                    if (missing.isPresent()) {
+                        // a master that is busy for a moment counts no keys
+                        missing = missing();
+                    }
+                    if (missing.isPresent() && changed(cluster.owners()).isEmpty()) {
+                        throw new RefusedException(missing.get());
+                    }
+                    if (missing.isEmpty()) {
+                        return true;
+                    }
+                    continue;
+                }
+                cluster.loadFunctions(functions(shards), owners);
+                trouble = send(shards, wanted, owners);
+            } catch (RefusedException refused) {
+                if (!PASSING.contains(refused.reason().what())) {
+                    throw refused;
+                }
+                trouble = Optional.of(refused.reason());
+            }
+            if (trouble.isEmpty()) {
+                awaited = Optional.empty();
+            } else {
+                // to read a large backup takes longer than any failover, so only the time since the first trouble
+                // counts
+                troubledSince = awaited.isEmpty() ? System.nanoTime() : troubledSince;
+                waitFor(trouble.get(), troubledSince);
+            }
+        }
+        return false;
+    }
+
+    /** Each library once: every master has all of them. */
+    private static Set<String> functions(List<BackupFiles.Shard> shards) throws IOException {
+        Set<String> libraries = new LinkedHashSet<>();
+        for (BackupFiles.Shard shard : shards) {
+            try (ShardFile source = new ShardFile(shard.file())) {
+                RdbFile file = RdbFile.open(source, false);
+                // they stand before the first key
+                file.next();
+                libraries.addAll(file.functions());
+            }
+        }
+        return libraries;
+    }
+
+    private BitSet changed(TargetCluster.Owner[] owners) {
+        BitSet changed = new BitSet();
+        for (int slot = 0; slot < owners.length; slot++) {
+            changed.set(slot, !owners[slot].equals(holders[slot]));
+        }
+        return changed;
+    }
+
+    private void waitFor(Reason trouble, long sinceNanos) throws IOException {
+        Reason why = PASSING.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
+        boolean isTransient = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Error(trouble.text()));
+        if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
+            throw new RefusedException(why);
+        }
+        awaited = Optional.of(why);
+        progressed.run();
+        pause();
+    }
+
+    private static boolean passes(NodeReply.Error error) {
+        return MigrateCommand.Outcome.of(error) == MigrateCommand.Outcome.TRY_AGAIN || MOVED.contains(error.code());
+    }
+
+    private static void pause() throws IOException {
+        try {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted", e);
+        }
+    }
+
+    /** Returns what went wrong with one of the masters; empty for nothing. */
+    private Optional<Reason> send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
+            throws IOException {
+        Map<TargetCluster.Owner, MasterPipeline> pipelines = new HashMap<>();
+        try {
+            for (TargetCluster.Owner owner :
+                    wanted.stream().mapToObj(slot -> owners[slot]).distinct().toList()) {
+                pipelines.put(owner, new MasterPipeline(data.writer(owner.address()), sentKeys));
+            }
+        } catch (IOException e) {
+            pipelines.values().forEach(MasterPipeline::drop);
+            return Optional.of(Reason.of(PlanObstacle.NO_REPLY, String.valueOf(e.getMessage())));
+        }
+        try {
+            read(shards, wanted, Arrays.stream(owners).map(pipelines::get).toList(), List.copyOf(pipelines.values()));
+            for (MasterPipeline pipeline : pipelines.values()) {
+                while (!isStopping && !pipeline.isOver(PAUSE_MILLIS)) {
+                    pipeline.mustMove(SILENCE_MILLIS);
+                    progressed.run();
+                }
+            }
+            wanted.stream()
+                    .filter(slot -> !isStopping
+                            && Objects.requireNonNull(pipelines.get(owners[slot]))
+                                    .isWhole())
+                    .forEach(slot -> holders[slot] = owners[slot]);
+            return pipelines.values().stream()
+                    .flatMap(pipeline -> pipeline.failure().stream())
+                    .findFirst();
+        } finally {
+            pipelines.values().forEach(MasterPipeline::drop);
+        }
+    }
+
+    private void read(
+            List<BackupFiles.Shard> shards, BitSet wanted, List<MasterPipeline> bySlot, List<MasterPipeline> all)
+            throws IOException {
+        isVain = false;
+        try (WorkerPool workers = new WorkerPool()) {
+            List<Future<ShardUpload.Sent>> reads = new ArrayList<>();
+            for (BackupFiles.Shard shard : shards) {
+                ShardUpload upload =
+                        new ShardUpload(shard, wanted, step.withoutModules(), bySlot, () -> isStopping || isVain);
+                reads.add(workers.submit(upload::run));
+            }
+            for (Future<ShardUpload.Sent> read : reads) {
+                while (!WorkerPool.isDone(read, PAUSE_MILLIS)) {
+                    all.forEach(pipeline -> pipeline.mustMove(SILENCE_MILLIS));
+                    isVain = all.stream().noneMatch(MasterPipeline::isWhole);
+                    progressed.run();
+                }
+                ShardUpload.Sent now = WorkerPool.result(read);
+                sent.merge(now.shard().file(), now, (before, again) -> before.with(again, wanted));
+            }
+        }
+    }
+
+    /** The first file of which the cluster lacks keys. */
+    private Optional<Reason> missing() throws IOException {
+        int databases = sent.values().stream()
+                .mapToInt(ShardUpload.Sent::databases)
+                .max()
+                .orElse(1);
+        long[] found = cluster.countKeys(databases);
+        for (ShardUpload.Sent shard : sent.values()) {
+            long there = shard.shard().slots().stream()
+                    .mapToLong(slot -> found[slot])
+                    .sum();
+            long expected = Arrays.stream(shard.counts()).asLongStream().sum();
+            if (there < expected && shard.expires()) {
+                expected = BackupScan.livingKeys(shard.shard(), step.withoutModules());
+            }
+            if (there < expected) {
+                String file = shard.shard().file().getFileName().toString();
+                return Optional.of(Reason.of(PlanObstacle.RESTORE_LACKS_KEYS, file, there, expected));
+            }
+        }
+        return Optional.empty();
+    }
+}

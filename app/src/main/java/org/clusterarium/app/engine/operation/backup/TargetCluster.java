@@ -1,0 +1,135 @@
+package org.clusterarium.app.engine.operation.backup;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.SlotKeys;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * The cluster that gets the keys of a backup. Blocks.
+ *
+ * @param nodes that should answer
+ */
+public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
+    private static final NodeCommand SERVER = NodeCommand.of("INFO", "server");
+    private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
+
+    /**
+     * A master as one process: started again it may have lost keys.
+     *
+     * @param runId of the process
+     */
+    record Owner(NodeId node, NodeAddress address, String runId) {}
+
+    /**
+     * Who owns each slot now.
+     *
+     * @throws RefusedException if a slot has no owner that answers
+     */
+    Owner[] owners() {
+        List<NodeView> views = ServerQuery.views(ServerQuery.askEach(gateway, nodes.stream(), ServerQuery.VIEW));
+        List<ClusterNode> masters = MergedView.of(views).masters().stream()
+                .filter(master -> master.isUsable() && !master.slots().isEmpty())
+                .toList();
+        List<NodeReply> told = ServerQuery.askEach(gateway, masters.stream().map(ClusterNode::address), SERVER);
+        Owner[] owners = new Owner[HashSlot.COUNT];
+        SlotSet missing = SlotSet.ALL;
+        for (int i = 0; i < masters.size(); i++) {
+            ClusterNode master = masters.get(i);
+            String runId = told.get(i)
+                    .text()
+                    .flatMap(info -> InfoReply.parse(info).text("run_id"))
+                    .orElse("");
+            if (!runId.isEmpty()) {
+                Owner owner = new Owner(master.id(), master.address(), runId);
+                master.slots().stream().forEach(slot -> owners[slot] = owner);
+                missing = missing.minus(master.slots());
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_OWNER, missing);
+        }
+        return owners;
+    }
+
+    /**
+     * Clients may have written keys since the plan was made, and the backup would replace them.
+     *
+     * @throws RefusedException if a master has keys, or does not answer
+     */
+    public void requireEmpty() {
+        List<Owner> masters = Stream.of(owners()).distinct().toList();
+        List<NodeReply> replies = ServerQuery.askEach(gateway, masters.stream().map(Owner::address), KEYSPACE);
+        for (int i = 0; i < replies.size(); i++) {
+            NodeId node = masters.get(i).node();
+            NodeReply reply = replies.get(i);
+            if (reply.text().isEmpty()) {
+                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(reply));
+            }
+            long keys = NodeInfo.parse(reply.text().orElseThrow()).keys();
+            if (keys > 0) {
+                throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, node, keys);
+            }
+        }
+    }
+
+    /** @throws RefusedException if a master does not take a library */
+    void loadFunctions(Collection<String> libraries, Owner[] owners) {
+        List<Owner> masters = Stream.of(owners).distinct().toList();
+        for (String code : libraries) {
+            NodeCommand load = NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code);
+            List<NodeReply> replies =
+                    ServerQuery.askEach(gateway, masters.stream().map(Owner::address), load);
+            for (int i = 0; i < replies.size(); i++) {
+                if (!replies.get(i).answered()) {
+                    throw new RefusedException(
+                            PlanObstacle.GIVES_NO_ANSWER, masters.get(i).node(), Reason.said(replies.get(i)));
+                }
+                if (!replies.get(i).isOk()) {
+                    throw new RefusedException(
+                            PlanObstacle.FUNCTION_NOT_TAKEN,
+                            masters.get(i).node(),
+                            code.lines().findFirst().orElse(""),
+                            Reason.said(replies.get(i)));
+                }
+            }
+        }
+    }
+
+    /** Keys that the owner of each slot has in its first databases. */
+    long[] countKeys(int databases) {
+        Owner[] owners = owners();
+        Map<Owner, SlotSet> slots = new HashMap<>();
+        IntStream.range(0, owners.length)
+                .boxed()
+                .collect(Collectors.groupingBy(slot -> owners[slot]))
+                .forEach((owner, its) -> slots.put(owner, SlotSet.ofSlots(its)));
+        long[] keys = new long[HashSlot.COUNT];
+        SlotKeys counter = new SlotKeys(gateway, databases);
+        slots.forEach((owner, its) -> counter.at(owner.address(), its)
+                .toCompletableFuture()
+                .join()
+                .forEach((slot, count) -> keys[slot] = count));
+        return keys;
+    }
+}

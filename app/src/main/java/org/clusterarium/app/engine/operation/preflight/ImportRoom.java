@@ -1,0 +1,43 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+
+/** A master that evicts takes every key of an import, and deletes others for it. The source has then deleted them too. */
+final class ImportRoom {
+    private static final NodeCommand INFO = NodeCommand.of("INFO");
+
+    private ImportRoom() {}
+
+    /**
+     * Expects that keys are spread evenly over the slots. Blocks.
+     *
+     * @throws RefusedException naming a master that would evict keys
+     */
+    static void require(ClusterGateway gateway, PlanStep.ImportKeys step, ClusterTopology now) {
+        InfoReply source = InfoReply.of(gateway.ask(step.source(), INFO));
+        double ofDatabase =
+                (double) source.keysByDatabase().getOrDefault(step.database(), 0L) / Math.max(1, source.keys());
+        long ofKeys = source.number("used_memory").orElse(0)
+                - source.number("used_memory_startup").orElse(0);
+        for (ClusterNode master : now.owners()) {
+            InfoReply own = InfoReply.of(gateway.ask(master.address(), INFO));
+            long limit = own.number("maxmemory").orElse(0);
+            long room = Math.max(0, limit - own.number("used_memory").orElse(0));
+            long arriving = Math.round(ofKeys * ofDatabase * master.slots().size() / HashSlot.COUNT);
+            if (limit > 0
+                    && arriving > room
+                    && !own.text("maxmemory_policy").orElse("").equals("noeviction")) {
+                throw new RefusedException(
+                        PlanObstacle.IMPORT_EVICTS, master.id(), room >> 20, Math.max(1, arriving >> 20));
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ReplicaLogin;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** After a planned failover the old master calls itself a replica, even if the new master refuses its login. Blocks. */
+record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
+    /** @throws RefusedException naming a master that is known to have no valid login at its successor */
+    void require(List<PlanStep> steps) {
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.Failover failover) {
+                require(failover.master(), failover.replica(), failover.mode());
+            } else if (step instanceof SentinelStep.FailOver failover) {
+                require(failover.master(), failover.replica(), failover.mode());
+            }
+        }
+    }
+
+    private void require(NodeId old, NodeId heir, FailoverMode mode) {
+        boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(heir);
+        if (isPlanned && ReplicaLogin.isRefused(login(old), login(heir))) {
+            throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, heir);
+        }
+    }
+
+    private Map<String, String> login(NodeId server) {
+        List<NodeReply> replies = ServerQuery.send(
+                        gateway, now.node(server).orElseThrow().address(), ReplicaLogin.QUESTIONS)
+                .toCompletableFuture()
+                .join();
+        return ReplicaLogin.settings(replies);
+    }
+}

@@ -1,0 +1,240 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.clusterarium.app.engine.operation.KeyWeights;
+import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotLoad;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * What a look at the slots that move tells of a plan before it begins. Other slots, and masters that give none away, are not asked. Blocks.
+ */
+public final class MoveRisks {
+    /** Keys of one node that are looked at in a second: a few hundredths of what it can do. */
+    private static final long KEYS_PER_SECOND = 10_000;
+    /** Keys of a node that are looked at where one of them could stop it for longer than the node timeout. */
+    private static final long MAX_KEYS = 100_000;
+    /** The most keys of a node that are measured if a big key only causes a short pause. */
+    private static final long SOME_KEYS = 10_000;
+    /** Keys of each slot that are looked at where only the size of the slots counts. */
+    private static final long KEYS_PER_SLOT = 3;
+    /** More big keys than this are not named one by one. */
+    private static final int MAX_NAMED = 20;
+    /** How much longer a slot takes where masters wait for their replicas, as seen of Valkey 8.1 and 9.1 on two cores. */
+    private static final long WAITING_MILLIS = 2;
+    /** How much longer a slot takes where masters wait for their replicas and have several databases. */
+    private static final long WAITING_MILLIS_OF_MORE_DATABASES = 5;
+
+    private final StepContext context;
+    private final Plan plan;
+    private final ServerCapabilities capabilities;
+
+    private final List<Risk> risks = new ArrayList<>();
+
+    private MoveRisks(StepContext context) {
+        this.context = context;
+        this.plan = context.plan();
+        this.capabilities = context.capabilities();
+    }
+
+    /**
+     * @param context may be of a connection that only observes
+     * @param now the cluster as its nodes describe themselves
+     * @param progress counts keys; ends the look with a {@link CancellationException} when its result is not wanted any more
+     * @throws IllegalStateException if a server could not take what it would get
+     */
+    public static MoveContents of(OperationContext context, Plan plan, ClusterTopology now, SurveyProgress progress) {
+        return new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT)).find(now, progress);
+    }
+
+    /**
+     * Refuses keys that would stall their node, for callers that did not show the risks to a person. Looks at keys only where memory and node timeout leave
+     * room for one that matters.
+     *
+     * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
+     */
+    static void requireNoStall(StepContext context) {
+        MoveRisks look = new MoveRisks(context);
+        ServerCapabilities capabilities = context.capabilities();
+        ScanPace pace = new ScanPace(Long.MAX_VALUE, SurveyProgress.NONE, 0);
+        look.weigh(look.slots(move -> look.isByUs(move) && capabilities.mayStall(move.source())), Long.MAX_VALUE, pace)
+                .forEach((source, found) -> found.stalling(capabilities.nodeTimeoutMillis(source))
+                        .ifPresent(key -> {
+                            throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(source));
+                        }));
+    }
+
+    /**
+     * Refuses moves for which a target has no room, for callers that did not show the risks to a person.
+     *
+     * @param narrow targets that have no room for all that their sources hold
+     * @throws IllegalStateException naming a target that has no room for what the slots hold
+     */
+    static void requireRoom(StepContext context, Set<NodeId> narrow) {
+        MoveRisks look = new MoveRisks(context);
+        Map<NodeId, SlotSet> slots = look.slots(move -> narrow.contains(move.target()));
+        ScanPace pace = new ScanPace(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
+        Map<NodeId, KeyWeights.Weights> found = new TreeMap<>();
+        slots.forEach(
+                (source, moved) -> found.putAll(look.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
+        SlotLoad bytes = load(found.values(), KeyWeights.Weights::bytes);
+        for (NodeId target : narrow) {
+            look.capabilities.requireRoom(
+                    target,
+                    look.plan.moves().stream()
+                            .filter(move -> move.target().equals(target))
+                            .mapToLong(move -> bytes.sum(move.slots()))
+                            .sum());
+        }
+    }
+
+    /** Whether a pace holds, which takes no look at the keys. */
+    public static Optional<Risk> ofPace(OperationContext context, Plan plan, ClusterTopology now) {
+        return byServers(plan, ServerCapabilities.ask(context, plan, plan.steps(), now));
+    }
+
+    private static Optional<Risk> byServers(Plan plan, ServerCapabilities capabilities) {
+        SlotSet slots = plan.moves().stream()
+                .filter(move -> capabilities.driver(move).isAtomic())
+                .map(SlotMove::slots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return slots.isEmpty() ? Optional.empty() : Optional.of(new Risk.ByServers(slots));
+    }
+
+    private MoveContents find(ClusterTopology now, SurveyProgress progress) {
+        byServers(plan, capabilities).ifPresent(risks::add);
+        plan.moves().stream()
+                .filter(move -> !capabilities.replacedFunctions(move).isEmpty())
+                .map(move -> new Risk.FunctionsDiffer(
+                        move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
+                .distinct()
+                .forEach(risks::add);
+        waiting(now).ifPresent(risks::add);
+        Rights.slowerWay(context).ifPresent(risks::add);
+        Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && capabilities.hasRoomForBigKeys(move.source()));
+        Map<NodeId, SlotSet> all = slots(move -> true);
+        ScanPace pace = new ScanPace(KEYS_PER_SECOND, progress, all.size());
+        Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked = new TreeMap<>();
+        all.forEach((source, slots) -> {
+            long most = !byUs.containsKey(source)
+                    ? KEYS_PER_SLOT * slots.size()
+                    : capabilities.mayStall(source) ? MAX_KEYS : SOME_KEYS;
+            asked.put(source, weigh(source, slots, most, pace));
+        });
+        Map<NodeId, KeyWeights.Weights> found = joined(asked);
+        if (!progress.isWanted()) {
+            throw new CancellationException("The look was called off");
+        }
+        long seen = 0;
+        long there = 0;
+        for (Map.Entry<NodeId, SlotSet> one : byUs.entrySet()) {
+            KeyWeights.Weights keys = Objects.requireNonNull(found.get(one.getKey()));
+            seen += keys.seen();
+            there += keys.all();
+            name(one.getKey(), one.getValue(), keys.heavy());
+        }
+        if (seen < there) {
+            risks.add(new Risk.KeysUnseen(seen, there));
+        }
+        return new MoveContents(figures(found.values()), risks);
+    }
+
+    private static SlotFigures figures(Collection<KeyWeights.Weights> found) {
+        boolean isCounted = found.stream().allMatch(KeyWeights.Weights::isTold);
+        boolean isWeighed = found.stream().allMatch(one -> one.seen() > 0 || one.all() == 0);
+        return new SlotFigures(
+                isCounted ? Optional.of(load(found, KeyWeights.Weights::keys)) : Optional.empty(),
+                isCounted && isWeighed ? Optional.of(load(found, KeyWeights.Weights::bytes)) : Optional.empty(),
+                Optional.empty());
+    }
+
+    private static SlotLoad load(
+            Collection<KeyWeights.Weights> found, Function<KeyWeights.Weights, Map<Integer, Long>> figure) {
+        long[] perSlot = new long[HashSlot.COUNT];
+        found.forEach(one ->
+                figure.apply(one).forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT)));
+        return SlotLoad.of(perSlot);
+    }
+
+    /** A node takes part in one move at a time, so the busiest one sets the time. */
+    private Optional<Risk> waiting(ClusterTopology now) {
+        Map<NodeId, SlotSet> busy = new TreeMap<>();
+        SlotSet all = SlotSet.EMPTY;
+        for (SlotMove move : plan.moves()) {
+            if (capabilities.waitsForReplicas(move, now)) {
+                all = all.plus(move.slots());
+                busy.merge(move.source(), move.slots(), SlotSet::plus);
+                busy.merge(move.target(), move.slots(), SlotSet::plus);
+            }
+        }
+        long each = capabilities.databases() > 1 ? WAITING_MILLIS_OF_MORE_DATABASES : WAITING_MILLIS;
+        int most = busy.values().stream().mapToInt(SlotSet::size).max().orElse(0);
+        return most == 0 ? Optional.empty() : Optional.of(new Risk.WaitsForReplicas(all, most * each));
+    }
+
+    private boolean isByUs(SlotMove move) {
+        return !capabilities.driver(move).isAtomic();
+    }
+
+    /** Slots of some moves by their sources. */
+    private Map<NodeId, SlotSet> slots(Predicate<SlotMove> which) {
+        Map<NodeId, SlotSet> slots = new TreeMap<>();
+        plan.moves().stream().filter(which).forEach(move -> slots.merge(move.source(), move.slots(), SlotSet::plus));
+        return slots;
+    }
+
+    private Map<NodeId, KeyWeights.Weights> weigh(Map<NodeId, SlotSet> bySource, long maxKeys, ScanPace pace) {
+        Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked = new TreeMap<>();
+        bySource.forEach((source, slots) -> asked.put(source, weigh(source, slots, maxKeys, pace)));
+        return joined(asked);
+    }
+
+    private CompletableFuture<KeyWeights.Weights> weigh(NodeId source, SlotSet slots, long maxKeys, ScanPace pace) {
+        return new KeyWeights(context.gateway(), capabilities.databases(), pace)
+                .at(context.routes().addressOf(source), slots, maxKeys)
+                .toCompletableFuture();
+    }
+
+    private static Map<NodeId, KeyWeights.Weights> joined(Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked) {
+        Map<NodeId, KeyWeights.Weights> found = new TreeMap<>();
+        asked.forEach((source, answer) -> found.put(source, answer.join()));
+        return found;
+    }
+
+    private void name(NodeId source, SlotSet byUs, List<KeyWeights.Heavy> heavy) {
+        long timeout = capabilities.nodeTimeoutMillis(source);
+        heavy.stream()
+                .filter(one -> byUs.contains(one.place().slot()))
+                .sorted(Comparator.comparingLong(KeyWeights.Heavy::bytes).reversed())
+                .limit(MAX_NAMED)
+                .forEach(one -> risks.add(new Risk.BigKey(
+                        source, one.place().slot(), one.name(), one.bytes(), one.millis(), one.millis() >= timeout)));
+    }
+}

@@ -1,0 +1,174 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.backup.TargetCluster;
+import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.SlotCheck;
+import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStaleness;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.words.FindingWords;
+
+/** What must hold before the first step of a plan: it fits the cluster as it is, and slots are moved only where nothing is wrong. */
+public final class Preflight {
+    private Preflight() {}
+
+    /** @throws IllegalStateException with the reasons and the way out if the plan must not be carried out now */
+    public static void require(Plan plan, List<NodeView> views) {
+        ClusterTopology now = MergedView.of(views);
+        requireFresh(plan, now);
+        requireMembers(plan, views);
+        requireLivingMasters(plan, views);
+        boolean repairs = plan.kind() == PlanKind.FIX || plan.kind() == PlanKind.UNDO;
+        if (!repairs && plan.steps().stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
+            requireWhole(views);
+        }
+    }
+
+    /**
+     * Asks the servers whether the plan can be carried out without harm that a person has not accepted. Blocks.
+     *
+     * @return what the steps work with
+     * @throws RefusedException if this user lacks rights, a server could not take what it would get, or a key would do harm on its way
+     */
+    public static StepContext askServers(
+            OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
+        if (!now.has(Capability.BUS)) {
+            SentinelGuard.require(servers.gateway(), plan, now);
+        }
+        if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
+                && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
+            SentinelGuard.requireNothingForgotten(servers.gateway(), plan);
+        }
+        StepContext context = StepContext.ask(servers, plan, now, options);
+        Rights.require(context, plan.steps());
+        if (plan.kind() != PlanKind.UNDO) {
+            new LoginGuard(servers.gateway(), now).require(plan.steps());
+        }
+        if (plan.kind() == PlanKind.RESTORE) {
+            new TargetCluster(
+                            servers.gateway(),
+                            now.nodes().stream()
+                                    .filter(ClusterNode::isUsable)
+                                    .map(ClusterNode::address)
+                                    .toList())
+                    .requireEmpty();
+        }
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.ImportKeys keys && !options.accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
+                ImportRoom.require(servers.gateway(), keys, now);
+            }
+        }
+        Set<NodeId> narrow = context.capabilities().targetsThatMayFill(plan);
+        if (!narrow.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
+            MoveRisks.requireRoom(context, narrow);
+        }
+        boolean mayStall = plan.moves().stream().map(SlotMove::source).anyMatch(context.capabilities()::mayStall);
+        if (mayStall && !options.accepted().contains(PlanObstacle.KEY_STALLS)) {
+            MoveRisks.requireNoStall(context);
+        }
+        return context;
+    }
+
+    private static void requireFresh(Plan plan, ClusterTopology now) {
+        PlanStaleness staleness = PlanStaleness.of(plan, now);
+        if (staleness.isBlocking()) {
+            throw new RefusedException(
+                    PlanObstacle.FITS_NO_MORE,
+                    staleness.differences().stream()
+                            .filter(PlanStaleness.Difference::blocking)
+                            .map(PlanStaleness.Difference::reason)
+                            .toList());
+        }
+    }
+
+    /** Only a master that answers can hand over; one that hangs is not called failed before the node timeout is over. */
+    private static void requireLivingMasters(Plan plan, List<NodeView> views) {
+        Set<NodeId> answering = answering(views);
+        plan.steps().stream()
+                .flatMap(step -> step instanceof PlanStep.Failover failover ? Stream.of(failover) : Stream.empty())
+                .filter(failover -> failover.mode() == FailoverMode.ORDERLY
+                        && plan.madeFor().nodes().contains(failover.master())
+                        && !answering.contains(failover.master()))
+                .findFirst()
+                .ifPresent(failover -> {
+                    throw new RefusedException(PlanObstacle.MASTER_HANGS, failover.master());
+                });
+    }
+
+    private static Set<NodeId> answering(List<NodeView> views) {
+        return views.stream().map(NodeView::observer).collect(Collectors.toSet());
+    }
+
+    /** Those who do not know the new owner of a slot would go on sending clients to the old one. Newcomers of the plan are waited for by its steps. */
+    private static void requireMembers(Plan plan, List<NodeView> views) {
+        Membership membership = Membership.of(views);
+        plan.moves().stream()
+                .map(SlotMove::target)
+                .filter(plan.madeFor().nodes()::contains)
+                .flatMap(target -> membership.gaps(target).stream())
+                .findFirst()
+                .ifPresent(gap -> {
+                    throw new RefusedException(PlanObstacle.NO_MEMBER_YET, Agreement.reason(gap));
+                });
+    }
+
+    /**
+     * To move slots while some have no owner, two owners or are open damages the cluster more. A dead replica does no harm.
+     *
+     * @throws IllegalStateException naming the damages
+     */
+    public static void requireWhole(List<NodeView> views) {
+        ClusterTopology now = MergedView.of(views);
+        Set<NodeId> answering = answering(views);
+        List<String> wrong = new ArrayList<>();
+        now.masters().stream()
+                .filter(master ->
+                        !answering.contains(master.id()) && !master.slots().isEmpty())
+                .forEach(silent -> wrong.add(silent.address().hostAndPort() + " could not be asked"));
+        List<Finding> errors = SlotCheck.check(views, now).stream()
+                .filter(Finding::blocksMoves)
+                .toList();
+        int number = wrong.size() + errors.size();
+        if (!errors.isEmpty()) {
+            FindingWords words = FindingWords.ofAddresses(now, Locale.ENGLISH);
+            wrong.addAll(words.together(errors).values());
+        }
+        if (!wrong.isEmpty()) {
+            throw new RefusedException(
+                    "The cluster must be whole before slots are moved; plan a fix first. " + String.join("; ", wrong),
+                    Reason.of(PlanObstacle.NOT_WHOLE, number));
+        }
+    }
+
+    /** Dead nodes without which the cluster is whole, such as replicas. */
+    public static List<NodeId> deadAside(ClusterTopology now) {
+        return now.nodes().stream()
+                .filter(node -> node.has(NodeFlag.FAIL) && node.slots().isEmpty())
+                .map(ClusterNode::id)
+                .toList();
+    }
+}

@@ -1,0 +1,177 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.RelayCommands;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.RequiredRights;
+import org.clusterarium.app.engine.operation.step.RequiredRights.Need;
+import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Whether the servers' ACL lets this user carry steps out: asked before the first one, so that nothing is left half done. Blocks. */
+public final class Rights {
+    /** With these, slots with few keys take a quicker way: see {@link SlotRelay}. */
+    private static final List<String> FOR_RELAY = List.of(
+            "asking",
+            "cluster|countkeysinslot",
+            "cluster|getkeysinslot",
+            "cluster|setslot",
+            "command|info",
+            "del",
+            "dump",
+            "eval",
+            "exec",
+            "exists",
+            "info",
+            "mget",
+            "multi",
+            "pttl",
+            "restore-asking",
+            "unwatch",
+            "watch");
+
+    private Rights() {}
+
+    /**
+     * To know it before a person is asked whether to begin; an operation asks in any case when it begins.
+     *
+     * @throws IllegalStateException naming what is missing, and where
+     */
+    public static void require(OperationContext context, Plan plan, ClusterTopology now) {
+        require(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT), plan.steps());
+    }
+
+    /**
+     * Servers that cannot tell (before 7.0), or may not tell this user, are trusted.
+     *
+     * @param steps of the plan that are to be carried out
+     * @throws IllegalStateException naming what is missing, and where
+     */
+    public static void require(StepContext context, List<PlanStep> steps) {
+        require(context.gateway(), context.servers().secrets(), RequiredRights.of(context, steps));
+        if (steps.stream().anyMatch(PlanStep.OfSentinels.class::isInstance)) {
+            SentinelGuard.requireObedience(context.gateway(), steps, context.now());
+        }
+    }
+
+    /**
+     * Checks that the user has these rights at several nodes. Rights to keys are not checked.
+     *
+     * @throws IllegalStateException naming what is missing, and where
+     */
+    public static void require(
+            ClusterGateway gateway, SecretSupplier secrets, List<NodeAddress> nodes, List<String> rights) {
+        Map<NodeAddress, Need> needed = new LinkedHashMap<>();
+        nodes.forEach(node -> needed.put(node, Need.of(rights)));
+        require(gateway, secrets, needed);
+    }
+
+    private static void require(ClusterGateway gateway, SecretSupplier secrets, Map<NodeAddress, Need> needed) {
+        Map<NodeAddress, CompletableFuture<NodeRights.Answer>> answers = new LinkedHashMap<>();
+        needed.forEach((node, need) -> answers.put(node, ask(gateway, secrets, node, need)));
+        Map<String, Lack> lacks = new LinkedHashMap<>();
+        answers.forEach((node, asked) -> {
+            NodeRights.Answer answer = asked.join();
+            // servers without functions have none to copy
+            List<String> unknown = answer.unknown().stream()
+                    .filter(command -> !command.startsWith("function"))
+                    .toList();
+            if (!unknown.isEmpty()) {
+                throw new RefusedException(PlanObstacle.NO_COMMAND, node.hostAndPort(), String.join(", ", unknown));
+            }
+            if (!answer.lacking().isEmpty()) {
+                lacks.computeIfAbsent(answer.user(), first -> new Lack()).add(node, answer);
+            }
+        });
+        if (!lacks.isEmpty()) {
+            List<RefusedException> refused = lacks.entrySet().stream()
+                    .map(lack -> lack.getValue().refusal(lack.getKey()))
+                    .toList();
+            String all = refused.stream().map(Throwable::getMessage).collect(Collectors.joining("\n"));
+            throw new RefusedException(all, refused.get(0).reason());
+        }
+    }
+
+    /** The risk of a slower move for want of rights. Empty if no right is missing, or if another reason rules a relay out as well. */
+    public static Optional<Risk> slowerWay(StepContext context) {
+        ServerCapabilities capabilities = context.capabilities();
+        Optional<SlotMove> slow = context.plan().moves().stream()
+                .filter(move -> !capabilities.driver(move).isAtomic() && !capabilities.canRelay(move))
+                .findFirst();
+        if (slow.isEmpty() || capabilities.databases() > 1) {
+            return Optional.empty();
+        }
+        List<NodeAddress> ends = Stream.of(slow.get().source(), slow.get().target())
+                .map(context.routes()::addressOf)
+                .toList();
+        boolean couldDo = ends.stream()
+                .allMatch(end -> context.gateway()
+                        .sendAll(end, List.of(RelayCommands.FIRST_QUESTION, RelayCommands.QUESTIONS.get(0)))
+                        .thenApply(told -> RelayCommands.versionSupportsRelay(told.get(0))
+                                && RelayCommands.isPossible(told.get(1)))
+                        .exceptionally(refused -> false)
+                        .toCompletableFuture()
+                        .join());
+        if (!couldDo) {
+            return Optional.empty();
+        }
+        SecretSupplier secrets = context.servers().secrets();
+        Set<String> lacking = new TreeSet<>();
+        ends.forEach(end -> lacking.addAll(
+                ask(context.gateway(), secrets, end, Need.of(FOR_RELAY)).join().lacking()));
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Risk.SlowerWay(AclRights.grant(login(secrets, ends.getFirst()), lacking, true)));
+    }
+
+    private static String login(SecretSupplier secrets, NodeAddress node) {
+        return secrets.secretFor(node).flatMap(NodeSecret::user).orElse("default");
+    }
+
+    private static CompletableFuture<NodeRights.Answer> ask(
+            ClusterGateway gateway, SecretSupplier secrets, NodeAddress node, Need need) {
+        String login = login(secrets, node);
+        return NodeRights.ask(gateway, node, login, need)
+                .toCompletableFuture()
+                .exceptionally(silent -> new NodeRights.Answer(login, Set.of(), Set.of(), true));
+    }
+
+    /** What one user lacks, and where: clusters have the same users everywhere, so that one line is for all nodes. */
+    private static final class Lack {
+        private final Set<String> rights = new TreeSet<>();
+        private final Set<String> nodes = new TreeSet<>();
+        private boolean selectors = true;
+
+        void add(NodeAddress node, NodeRights.Answer answer) {
+            rights.addAll(answer.lacking());
+            nodes.add(node.hostAndPort());
+            selectors &= answer.hasSelectors();
+        }
+
+        RefusedException refusal(String user) {
+            String line = AclRights.grant(user, rights, selectors);
+            return new RefusedException(PlanObstacle.NO_RIGHTS, line, String.join(", ", nodes));
+        }
+    }
+}

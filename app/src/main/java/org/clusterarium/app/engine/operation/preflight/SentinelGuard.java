@@ -1,0 +1,126 @@
+package org.clusterarium.app.engine.operation.preflight;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.SentinelFinder;
+import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.SentinelReplyParser;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.OrderTrial;
+
+/**
+ * Checks before a plan where Sentinels watch. Blocks.
+ *
+ * <p>A plan must not change the roles of servers behind a Sentinel's back. It would send clients to a server that takes no writes any more, for 20 s and
+ * longer, and then change the roles back or fail over again. A Sentinel shows itself to every server that it watches: it names its connections after itself
+ * ({@code sentinel.c}, sentinelSetClientName).
+ */
+final class SentinelGuard {
+    private static final NodeCommand CONNECTIONS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
+
+    private SentinelGuard() {}
+
+    /**
+     * Blocks for one answer of each server whose role the plan changes. A plan that takes back what another one did is not held up, and neither is one that lets
+     * the Sentinels fail over: what follows then is what they want too.
+     *
+     * @throws RefusedException naming the Sentinel's host, and what to do instead
+     */
+    static void require(ClusterGateway gateway, Plan plan, ClusterTopology now) {
+        boolean isTheirs = plan.steps().stream().anyMatch(SentinelStep.FailOver.class::isInstance);
+        if (plan.kind() == PlanKind.UNDO || isTheirs) {
+            return;
+        }
+        Set<NodeId> promoted = new LinkedHashSet<>();
+        Set<NodeId> led = new LinkedHashSet<>();
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.Failover failover) {
+                Stream.of(failover.master(), failover.replica()).forEach(promoted::add);
+            } else if (step instanceof PlanStep.Detach detach) {
+                led.add(detach.node());
+            } else if (step instanceof PlanStep.Replicate replicate
+                    && !now.follows(replicate.node(), replicate.master())) {
+                // a replica that is restarted and keeps its master is what the Sentinels want, too
+                led.add(replicate.node());
+            }
+        }
+        promoted.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_PROMOTES));
+        led.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_LEADS));
+    }
+
+    private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {
+        now.node(node)
+                .flatMap(server -> SentinelFinder.hosts(
+                                ServerQuery.send(gateway, server.address(), List.of(CONNECTIONS))
+                                        .toCompletableFuture()
+                                        .join()
+                                        .get(0)
+                                        .text()
+                                        .orElse(""))
+                        .values()
+                        .stream()
+                        .findFirst())
+                .ifPresent(host -> {
+                    throw new RefusedException(obstacle, node, host);
+                });
+    }
+
+    /** @throws RefusedException naming a server that would refuse the orders of the Sentinels, and the rights that they lack */
+    static void requireObedience(ClusterGateway gateway, List<PlanStep> steps, ClusterTopology now) {
+        List<NodeAddress> servers = steps.stream()
+                .flatMap(step -> step instanceof SentinelStep.FailOver failover ? Stream.of(failover) : Stream.empty())
+                .flatMap(failover -> now.nodes().stream()
+                        .filter(node -> node.id().equals(failover.master())
+                                || node.id().equals(failover.replica())
+                                || node.masterId()
+                                        .filter(failover.master()::equals)
+                                        .isPresent()))
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::address)
+                .distinct()
+                .toList();
+        for (Map.Entry<NodeAddress, OrderTrial> asked :
+                SentinelTrials.ask(gateway, servers).entrySet()) {
+            OrderTrial trial = asked.getValue();
+            if (!trial.denied().isEmpty()) {
+                throw new RefusedException(
+                        PlanObstacle.SENTINELS_LACK_RIGHTS, asked.getKey().hostAndPort(), trial.user(), trial.grant());
+            }
+        }
+    }
+
+    /** @throws RefusedException naming servers that the Sentinels would forget, and that may come back as masters */
+    static void requireNothingForgotten(ClusterGateway gateway, Plan plan) {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof SentinelStep.Reset reset) {
+                NodeReply replicas = gateway.ask(reset.sentinel(), NodeCommand.of("SENTINEL", "SLAVES", reset.name()));
+                NodeReply master = gateway.ask(
+                        reset.sentinel(), NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", reset.name()));
+                List<String> lost = SentinelReplyParser.address(master).stream()
+                        .flatMap(present -> SentinelReplyParser.replicas(replicas).stream()
+                                .filter(replica -> replica.mayReturnAsMaster(present)))
+                        .map(replica -> replica.instance().address().hostAndPort())
+                        .toList();
+                if (!lost.isEmpty()) {
+                    throw new RefusedException(PlanObstacle.SERVER_FORGOTTEN, String.join(", ", lost), reset.name());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.ConfigurationComparison;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ConfigurationPlanner;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+
+/** Plans the same value of an option for several nodes, from the values that they have now. */
+public final class ConfigurationChange {
+    private ConfigurationChange() {}
+
+    /**
+     * Asks the nodes for their values, and plans.
+     *
+     * @param nodes those that answer, and should get the value
+     * @param isMeant whether a member that does not answer should get it too
+     * @throws RefusedException if the option is a secret, no server has it, or only nodes that cannot be asked may need the change
+     */
+    public static Plan plan(
+            ClusterGateway watcher,
+            ClusterPicture picture,
+            Collection<NodeObservation> nodes,
+            Predicate<NodeId> isMeant,
+            String option,
+            String value) {
+        ConfigurationPlanner.requireNoSecret(option);
+        SortedMap<NodeId, String> before = new TreeMap<>();
+        List<NodeId> unreached = picture.topology().nodes().stream()
+                .filter(ClusterNode::isMember)
+                .map(ClusterNode::id)
+                .filter(isMeant.and(id -> !picture.facts().containsKey(id)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (NodeObservation node : nodes) {
+            // a server of another version can lack the option
+            NodeReply told = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
+            Optional.ofNullable(ConfigurationComparison.parse(told).get(option))
+                    .ifPresent(now -> before.put(node.id().orElseThrow(), now));
+            if (!told.isOk()) {
+                unreached.add(node.id().orElseThrow());
+            }
+        }
+        if (before.isEmpty() && unreached.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
+        }
+        Plan plan = ConfigurationPlanner.plan(picture, option, value, before).missing(unreached);
+        boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
+                .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);
+        return harms ? plan.withoutTrial() : plan;
+    }
+}

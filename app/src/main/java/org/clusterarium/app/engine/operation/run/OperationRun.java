@@ -1,0 +1,424 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.preflight.Preflight;
+import org.clusterarium.app.engine.operation.preflight.Rights;
+import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One operation from its first step to its end, over pauses and failures: the one way by which all plans are carried out. Its journal
+ * is open, and so locked against others, until it is closed. {@link #run()} and {@link #resume} block; all else may be called from any thread.
+ */
+public final class OperationRun implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
+
+    private final OperationContext context;
+    private final JournalFile journal;
+    private final RunnerOptions options;
+    private final RunProgress progress;
+    private final Map<MoveCheck, Integer> openChecks = new LinkedHashMap<>();
+    private volatile OperationState state;
+    private volatile @Nullable OperationRunner runner;
+    private volatile OperationPace pace;
+    private volatile boolean stopWanted;
+    private volatile Optional<Reason> problem = Optional.empty();
+
+    /** Moves that the servers did not let go when they were asked to. */
+    private List<Reason> stillRunning = List.of();
+
+    /** The capabilities that were asked for the first attempt, which follows at once. */
+    private volatile @Nullable ServerCapabilities justAsked;
+
+    private Optional<Risk> slowerWay = Optional.empty();
+
+    /** The steps of the last attempt by their numbers, with the nodes that took part in them. */
+    private Map<Integer, PlanStep> carriedOut = Map.of();
+
+    private OperationRun(
+            OperationContext context,
+            JournalFile journal,
+            OperationState state,
+            RunnerOptions options,
+            OperationPace pace,
+            OperationListener listener) {
+        this.context = context;
+        this.journal = journal;
+        this.state = state;
+        this.options = options;
+        this.pace = pace;
+        this.progress = new RunProgress(this::state, listener);
+    }
+
+    /**
+     * Begins the journal of a plan; nothing is changed yet. Blocks while the servers are asked what they can do, and what this user may.
+     *
+     * @param listener hears of the progress beside {@link #progress()}
+     * @throws IOException if the journal cannot be written
+     * @throws IllegalStateException if this user lacks rights for a step, a server could not take what it would get, or a key would do harm on its way
+     */
+    public static OperationRun begin(
+            OperationContext context,
+            OperationJournals journals,
+            Plan plan,
+            ClusterTopology now,
+            RunnerOptions options,
+            OperationPace pace,
+            OperationListener listener)
+            throws IOException {
+        StepContext asked = Preflight.askServers(context, plan, now, options);
+        ServerCapabilities capabilities = asked.capabilities();
+        Operation operation = OperationJournals.prepare(plan, now, pace.slotsPerStep(capabilities.slotsPerStep()));
+        OperationRun run = new OperationRun(
+                context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
+        run.justAsked = capabilities;
+        run.slowerWay = Rights.slowerWay(asked);
+        return run;
+    }
+
+    /**
+     * Opens the journal of an operation that was left; what was under way then is noted as interrupted.
+     *
+     * @param pace if it is not limited, keys move as fast as before
+     * @throws IOException if it cannot be written, or another process is at it
+     */
+    public static OperationRun reopen(
+            OperationContext context, Path path, RunnerOptions options, OperationPace pace, OperationListener listener)
+            throws IOException {
+        JournalFile journal = JournalFile.reopen(path);
+        try {
+            OperationState state = JournalFile.read(path).state();
+            OperationRun run = new OperationRun(
+                    context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+            List<OperationStep> begun = state.steps(StepStatus.BEGUN);
+            // names and numbers of their keys ended with the process
+            begun.stream()
+                    .filter(step -> step.move().isPresent())
+                    .forEach(step -> run.doubt(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
+            if (!begun.isEmpty()) {
+                journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
+                run.state = run.state.after(new OperationEvent.Interrupted());
+            }
+            return run;
+        } catch (IOException | RuntimeException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    /** An operation that was left, as its journal tells: what was under way is interrupted. Changes nothing. */
+    public static OperationState left(Path path) throws IOException {
+        OperationState state = JournalFile.read(path).state();
+        return state.steps(StepStatus.BEGUN).isEmpty() ? state : state.after(new OperationEvent.Interrupted());
+    }
+
+    /** What would make it quicker; nothing for operations that are carried on. */
+    public Optional<Risk> slowerWay() {
+        return slowerWay;
+    }
+
+    public Path journal() {
+        return journal.path();
+    }
+
+    public OperationState state() {
+        return state;
+    }
+
+    /** Whether nothing more will come of it. */
+    public boolean isOver() {
+        OperationPhase phase = state.phase();
+        return phase == OperationPhase.DONE || phase == OperationPhase.CANCELLED;
+    }
+
+    /** Whether it has stopped at a failure; it may still wait for the successor of a master, until {@link #pause}. */
+    boolean hasFailed() {
+        return progress().state().phase() == OperationPhase.FAILED;
+    }
+
+    /** What is left to do after everything was made ready; from now on requests are heard. */
+    interface Attempt {
+        /**
+         * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. The thread gives way to
+         * others from then on, for there may be servers and their clients on this machine.
+         */
+        OperationState run() throws IOException;
+    }
+
+    /** Carries it out until it is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. */
+    public OperationState run(ClusterTopology now) throws IOException {
+        return attempt(now).run();
+    }
+
+    /**
+     * Goes on after a pause, a failure or an interruption. Blocks, and ends as {@link #run}.
+     *
+     * @param views fresh ones
+     * @throws IllegalStateException if a step is blocked
+     */
+    public OperationState resume(List<NodeView> views) throws IOException {
+        return attempt(views).run();
+    }
+
+    /** The first attempt. */
+    Attempt attempt(ClusterTopology now) {
+        stopWanted = false;
+        progress.startsAnew();
+        carriedOut = state.operation().steps().stream()
+                .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
+        ServerCapabilities known = justAsked;
+        justAsked = null;
+        Plan plan = state.operation().plan();
+        return attempt(
+                known == null
+                        ? StepContext.ask(context, plan, now, options)
+                        : new StepContext(context, plan, now, known, options),
+                OperationRunner::run);
+    }
+
+    /** The attempt after a stop. */
+    Attempt attempt(List<NodeView> views) {
+        stopWanted = false;
+        progress.startsAnew();
+        return nextAttempt(views);
+    }
+
+    private Attempt nextAttempt(List<NodeView> views) {
+        Recovery recovery = recovery(views);
+        carriedOut = recovery.steps().stream()
+                .collect(Collectors.toMap(advice -> advice.step().number(), StepAdvice::resumeAs));
+        List<PlanStep> steps = recovery.steps().stream()
+                .filter(StepAdvice::isOpen)
+                .map(StepAdvice::resumeAs)
+                .toList();
+        if (!state.losses().isEmpty()
+                && steps.stream()
+                        .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys)) {
+            throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
+        }
+        ClusterTopology now = MergedView.of(views);
+        Plan plan = state.operation().plan();
+        StepContext next = new StepContext(
+                context,
+                plan,
+                now,
+                ServerCapabilities.ask(context, plan, steps, now),
+                unfinished(now).goingOn(options));
+        Rights.require(next, steps);
+        return attempt(next, one -> one.resume(recovery));
+    }
+
+    /** What each step needs now, and the way back. */
+    public Recovery recovery(List<NodeView> views) {
+        return RecoveryAdvisor.advise(state, views);
+    }
+
+    /**
+     * Begins the way back as an operation of its own, whose journal is there before this one counts as cancelled.
+     *
+     * @param recovery of this one, from fresh views
+     */
+    public OperationRun wayBack(
+            OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener ofWayBack)
+            throws IOException {
+        if (!stillRunning.isEmpty()) {
+            throw Recovery.noWayBack(stillRunning.getFirst());
+        }
+        OperationRun back = begin(
+                context,
+                journals.insteadOf(journal.path()),
+                recovery.wayBack(),
+                now,
+                unfinished(now).goingOn(options),
+                pace,
+                ofWayBack);
+        try {
+            state.losses().forEach(loss -> back.doubt(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+            cancel();
+            return back;
+        } catch (IOException | RuntimeException e) {
+            back.close();
+            throw e;
+        }
+    }
+
+    /** It goes to the disk with the next event. */
+    private void doubt(int step, Reason why) {
+        OperationEvent doubt =
+                new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
+        journal.owe(doubt, System.currentTimeMillis());
+        state = state.after(doubt);
+    }
+
+    /** How a runner is set going. */
+    private interface Go {
+        OperationState go(OperationRunner one) throws IOException;
+    }
+
+    private UnfinishedWork unfinished(ClusterTopology now) {
+        return new UnfinishedWork(context.gateway(), state, now);
+    }
+
+    private Attempt attempt(StepContext steps, Go go) {
+        OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
+        one.pace(pace);
+        progress.begins();
+        runner = one;
+        if (stopWanted) {
+            one.pause();
+        }
+        return () -> {
+            Thread.currentThread().setPriority(Thread.MIN_PRIORITY);
+            try {
+                go.go(one);
+            } finally {
+                state = one.state();
+                progress.ends();
+                runner = null;
+            }
+            return state.phase() == OperationPhase.FAILED ? afterFailover(steps.now(), steps.capabilities()) : state;
+        };
+    }
+
+    /** A master that fails over in the middle stops no move or backup for good: its successor has the slots, and both ends tell where each of them stands. */
+    private OperationState afterFailover(ClusterTopology now, ServerCapabilities capabilities) throws IOException {
+        SuccessorWatch watch =
+                new SuccessorWatch(context.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
+        Optional<List<NodeView>> views = watch.await(state, capabilities);
+        if (views.isEmpty()) {
+            return state;
+        }
+        progress.goesOn();
+        return nextAttempt(views.get()).run();
+    }
+
+    /** Asks for a stop at the next safe point, also while an attempt is being prepared. */
+    public void pause() {
+        stopWanted = true;
+        OperationRunner one = runner;
+        if (one != null) {
+            one.pause();
+        }
+    }
+
+    /**
+     * Asks for the end at the next safe point; what does not run is at its end at once.
+     *
+     * @throws IOException if the journal cannot be written
+     */
+    public void cancel() throws IOException {
+        OperationRunner one = runner;
+        if (one != null) {
+            one.cancel();
+        } else if (!isOver()) {
+            journal.append(new OperationEvent.Cancel(), System.currentTimeMillis());
+            state = state.after(new OperationEvent.Cancel());
+        }
+    }
+
+    /**
+     * Counts it as cancelled, at any step. Keys that were copied and whose slots did not change hands are taken away at their target before.
+     * Blocks.
+     *
+     * @param views fresh ones, as {@link #settle} gives them
+     * @return what stays half done although it should not
+     * @throws IOException if the journal cannot be written
+     */
+    public List<Reason> leave(List<NodeView> views) throws IOException {
+        List<Reason> left = new ArrayList<>(stillRunning);
+        left.addAll(unfinished(MergedView.of(views)).removeCopies());
+        cancel();
+        return left;
+    }
+
+    /**
+     * Ends what the servers still do for this operation, before it goes back or is left. Blocks.
+     *
+     * @param views fresh ones
+     * @return how the nodes see the cluster then
+     */
+    public List<NodeView> settle(List<NodeView> views) {
+        UnfinishedWork work = unfinished(MergedView.of(views));
+        Collection<AtomicMove> running = work.runningMoves();
+        stillRunning = work.cancel(running);
+        // slots may have moved until then
+        return running.isEmpty() ? views : work.views();
+    }
+
+    /** A person has done with the host that was handed over. */
+    public void proceed() {
+        OperationRunner one = runner;
+        if (one != null) {
+            one.proceed();
+        }
+    }
+
+    public void setPace(OperationPace newPace) {
+        pace = newPace;
+        OperationRunner one = runner;
+        if (one != null) {
+            one.pace(newPace);
+        }
+    }
+
+    /** Why it stopped, or could not go on, if no step tells; empty for nothing. */
+    void problem(Optional<Reason> reason) {
+        problem = reason;
+    }
+
+    /** Where it stands. Cheap. */
+    public OperationProgress progress() {
+        return progress.at(pace, problem);
+    }
+
+    /** Gives the journal free. What is not at its end then is left. */
+    @Override
+    public void close() throws IOException {
+        journal.close();
+    }
+
+    /** As {@link #close}, but a failure is only logged. */
+    void closeQuietly() {
+        try {
+            close();
+        } catch (IOException e) {
+            LOG.warn("The journal {} could not be closed", journal(), e);
+        }
+    }
+}

@@ -1,0 +1,432 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.RunningStep;
+import org.clusterarium.app.engine.operation.step.Step;
+import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.app.engine.operation.step.StepProgress;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.app.engine.operation.verify.ReadBack;
+import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries an operation out. Every step is in the journal, on the disk, before its first command leaves. One thread runs it
+ * all, the caller's; answers come to it through a queue. A pause may be asked for from anywhere.
+ */
+public final class OperationRunner {
+    private final JournalFile journal;
+
+    private final OperationListener listener;
+    private final StepContext context;
+    private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
+    private final Map<Integer, RunningStep> running = new TreeMap<>();
+
+    private final Map<Integer, ReadBack> readBacks = new TreeMap<>();
+
+    /** Checks for which a server was away or behind, with the numbers of their steps. */
+    private final Map<MoveCheck, Integer> openChecks;
+
+    private final Set<Integer> checkedAgain = new HashSet<>();
+    private final int allSlots;
+
+    private OperationState state;
+    /** As it was when steps were last looked for that may begin. */
+    private @Nullable OperationState searched;
+
+    private Map<Integer, StepAdvice> advice = Map.of();
+    private @Nullable OperationEvent request;
+    private @Nullable IOException unwritable;
+    private int doneSlots;
+    private int foundSlots;
+    /** Slots moved, or found moved, of each step begun, by its number; without those of steps that run. */
+    private final Map<Integer, Integer> partly = new TreeMap<>();
+
+    private long movedKeys;
+    private long foundKeys;
+    private OperationPace pace = OperationPace.FULL;
+    private long lastMoveNanos;
+    private int lastMoveSlots;
+    /** Whether a move is ready, and waits for its turn in a pace of slots. */
+    private boolean isHeld;
+
+    private boolean hasTimer;
+
+    /**
+     * Moves slots by SETSLOT and MIGRATE, on all servers.
+     *
+     * @param now the cluster as its nodes describe themselves: addresses, and the masters who are told of new owners
+     */
+    public OperationRunner(
+            OperationContext context,
+            JournalFile journal,
+            OperationState state,
+            ClusterTopology now,
+            RunnerOptions options,
+            OperationListener listener) {
+        this(
+                new StepContext(context, state.operation().plan(), now, ServerCapabilities.MINIMAL, options),
+                journal,
+                state,
+                listener,
+                new LinkedHashMap<>());
+    }
+
+    /** @param openChecks shared by all attempts of the operation */
+    OperationRunner(
+            StepContext context,
+            JournalFile journal,
+            OperationState state,
+            OperationListener listener,
+            Map<MoveCheck, Integer> openChecks) {
+        this.openChecks = openChecks;
+        this.context = context;
+        this.allSlots = context.plan().movedSlots().size();
+        this.journal = journal;
+        this.state = state;
+        this.listener = listener;
+    }
+
+    /**
+     * Runs the operation until it is done, has failed, or was paused. Blocks.
+     *
+     * @return where it stands then
+     * @throws IOException if the journal cannot be written; what was under way has come to a safe point
+     */
+    public OperationState run() throws IOException {
+        if (context.capabilities().canRelay() && !state.copies()) {
+            note(new OperationEvent.Copying());
+        }
+        startReady();
+        tell();
+        while (!running.isEmpty() || isHeld) {
+            work();
+            noteRequests();
+            startReady();
+            // only now: a step that waits for a person sends nothing, so that no answer would tell of it later
+            tell();
+        }
+        if (unwritable != null) {
+            throw unwritable;
+        }
+        return state;
+    }
+
+    /**
+     * Goes on with an operation that was interrupted, paused or has failed. Blocks, and ends as {@link #run()} does.
+     *
+     * @param recovery from fresh views
+     * @throws RefusedException if a step is blocked
+     */
+    public OperationState resume(Recovery recovery) throws IOException {
+        Map<Integer, StepAdvice> byStep = new TreeMap<>();
+        for (StepAdvice one : recovery.steps()) {
+            boolean isOver = state.status(one.step().number()) == StepStatus.DONE;
+            if (!isOver && one.verdict() == StepAdvice.Verdict.BLOCKED) {
+                Reason why = one.reason().orElseThrow();
+                throw new RefusedException(
+                        "Step " + (one.step().number() + 1) + " cannot be carried out: " + why.text(), why);
+            }
+            byStep.put(one.step().number(), one);
+        }
+        advice = byStep;
+        foundSlots = state.steps(StepStatus.DONE).stream()
+                .mapToInt(OperationRunner::slots)
+                .sum();
+        note(new OperationEvent.Resume());
+        for (MoveCheck check : List.copyOf(openChecks.keySet())) {
+            repeat(check, Objects.requireNonNull(openChecks.get(check)));
+        }
+        return run();
+    }
+
+    /** In a simulation, time passes only while this thread works. So another one waits for the answers. */
+    private void repeat(MoveCheck check, int step) throws IOException {
+        ClusterTopology before = state.operation().before();
+        CompletableFuture<List<Verification>> results =
+                CompletableFuture.supplyAsync(() -> context.repeat(check, before), Thread::startVirtualThread);
+        var unused = results.handle((found, failure) -> inbox.add(() -> {}));
+        while (!results.isDone()) {
+            work();
+        }
+        results.join().forEach(result -> verified(step, result));
+        checkedAgain.add(step);
+        if (!check.isWorthRepeating()) {
+            openChecks.remove(check);
+        }
+    }
+
+    /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
+    public void pause() {
+        inbox.add(() -> request = request == null ? new OperationEvent.Pause() : request);
+    }
+
+    /** Asks for the end at the next safe point; what was moved stays moved. Safe to call from any thread. */
+    public void cancel() {
+        inbox.add(() -> request = new OperationEvent.Cancel());
+    }
+
+    /** Where the operation stands; for its caller, after it has stopped. */
+    OperationState state() {
+        return state;
+    }
+
+    /** A person has done with the host that was handed over. Safe to call from any thread; does nothing when none was. */
+    public void proceed() {
+        inbox.add(() -> running.values().forEach(RunningStep::proceed));
+    }
+
+    /** From now on, until another is chosen. Safe to call from any thread. */
+    public void pace(OperationPace pace) {
+        inbox.add(() -> {
+            context.throttle().pace(pace, System.nanoTime());
+            this.pace = pace;
+            if (pace.keysPerSecond() != state.pace().keysPerSecond()) {
+                note(new OperationEvent.Paced(pace.keysPerSecond()));
+            }
+        });
+    }
+
+    private void noteRequests() {
+        OperationEvent wanted = request;
+        if (wanted == null) {
+            return;
+        }
+        request = null;
+        boolean isCancelled = state.phase() == OperationPhase.CANCELLING || state.phase() == OperationPhase.CANCELLED;
+        if (!(isCancelled && wanted instanceof OperationEvent.Pause)) {
+            if (unwritable == null) {
+                note(wanted);
+            }
+            stopRunning();
+        }
+    }
+
+    private void stopRunning() {
+        running.values().forEach(RunningStep::stop);
+        // a pipeline that waits for its pace has sent nothing, so that no answer would wake this thread
+        inbox.add(() -> {});
+    }
+
+    /** Only what happened to steps makes others ready. */
+    private void startReady() {
+        boolean again = state != searched || isHeld;
+        isHeld = false;
+        while (again && unwritable == null) {
+            again = false;
+            for (OperationStep step : state.ready(context.capabilities().concurrency())) {
+                if (step.move().isPresent() && !takeTurn(slots(step))) {
+                    continue;
+                }
+                if (!note(new OperationEvent.Begun(step.number()))) {
+                    return;
+                }
+                Optional<PlanStep> todo = whatToDo(step);
+                if (todo.isPresent()) {
+                    start(step.number(), todo.get());
+                } else {
+                    verified(step.number(), foundDone(step));
+                    note(new OperationEvent.Done(step.number()));
+                    again = true;
+                }
+            }
+        }
+        searched = state;
+    }
+
+    /** Whether a move may begin now. If not, this thread wakes up when it may. */
+    private boolean takeTurn(int slots) {
+        long now = context.servers().time().nanoTime();
+        long waitNanos = TimeUnit.MILLISECONDS.toNanos(pace.millisFor(lastMoveSlots)) - (now - lastMoveNanos);
+        if (pace.slotsPerSecond() == 0 || lastMoveSlots == 0 || waitNanos <= 0) {
+            lastMoveNanos = now;
+            lastMoveSlots = slots;
+            return true;
+        }
+        isHeld = true;
+        if (!hasTimer) {
+            hasTimer = true;
+            context.servers().time().after(waitNanos, () -> inbox.add(() -> hasTimer = false));
+        }
+        return false;
+    }
+
+    /** The recovery has found the result in the views of the nodes. These tell nothing about keys, but a repeated check does. */
+    private Verification foundDone(OperationStep step) {
+        return step.move().isPresent() && !checkedAgain.contains(step.number())
+                ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
+                : Verification.passed(PlanObstacle.CHECKED_VIEWS);
+    }
+
+    private void start(int number, PlanStep planned) {
+        context.follow(state, inbox::add);
+        if (!(planned instanceof PlanStep.MoveSlots)) {
+            readBacks.put(
+                    number,
+                    new ReadBack(
+                            new ServerReader(
+                                    context.gateway(),
+                                    context.routes(),
+                                    context.servers().time()),
+                            context.now(),
+                            planned));
+        }
+        running.put(number, RunningStep.start(context, Step.of(context, planned)));
+    }
+
+    /** Empty if recovery has found the step done. */
+    private Optional<PlanStep> whatToDo(OperationStep step) {
+        StepAdvice known = advice.get(step.number());
+        if (known == null) {
+            return Optional.of(step.step());
+        }
+        int found = slots(step) - (known.isOpen() ? slots(known.resumeAs()) : 0);
+        foundSlots += found;
+        partly.put(step.number(), found);
+        return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
+    }
+
+    private void work() throws IOException {
+        try {
+            context.servers().time().next(inbox).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted", e);
+        }
+        for (Runnable more = inbox.poll(); more != null; more = inbox.poll()) {
+            more.run();
+        }
+        // numbers, not entries: those of a TreeMap take over others' contents when one is removed
+        for (int number : new ArrayList<>(running.keySet())) {
+            RunningStep step = Objects.requireNonNull(running.get(number));
+            step.send();
+            step.progress().takeNotes().forEach(this::note);
+            if (step.isFinished()) {
+                running.remove(number);
+                finish(number, step);
+            }
+        }
+        context.sendKeys();
+    }
+
+    private void finish(int number, RunningStep step) {
+        StepProgress done = step.progress();
+        doneSlots += done.doneSlots();
+        partly.merge(number, done.doneSlots(), Integer::sum);
+        movedKeys += done.movedKeys();
+        foundKeys += done.foundKeys();
+        done.openChecks().forEach(check -> openChecks.put(check, number));
+        done.verifications().forEach(result -> verified(number, result));
+        Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
+                .filter(any -> step.isComplete())
+                .map(check -> check.check(done.movedKeys()));
+        if (readBack.isPresent() && readBack.get().outcome() == Verification.Outcome.FAILED) {
+            note(new OperationEvent.Failed(number, readBack.get().what()));
+        } else if (step.isComplete()) {
+            readBack.ifPresent(result -> verified(number, result));
+            note(new OperationEvent.Done(number));
+        } else if (step.failure().isEmpty()) {
+            note(new OperationEvent.Stopped(number));
+        } else {
+            note(new OperationEvent.Failed(number, step.failure().orElseThrow()));
+        }
+    }
+
+    /** It goes to the disk together with the end of the step. */
+    private void verified(int number, Verification result) {
+        OperationEvent event = new OperationEvent.Verified(number, result);
+        journal.owe(event, System.currentTimeMillis());
+        state = state.after(event);
+    }
+
+    private void tell() {
+        int slots = doneSlots;
+        Map<Integer, Integer> byStep = new TreeMap<>(partly);
+        long keys = movedKeys;
+        long found = foundKeys;
+        long expected = 0;
+        boolean waits = false;
+        double travelling = 0;
+        Optional<Reason> awaited = Optional.empty();
+        for (Map.Entry<Integer, RunningStep> one : running.entrySet()) {
+            StepProgress step = one.getValue().progress();
+            awaited = awaited.or(one.getValue()::awaited);
+            slots += step.doneSlots();
+            byStep.merge(one.getKey(), step.doneSlots(), Integer::sum);
+            keys += step.movedKeys();
+            found += step.foundKeys();
+            expected += step.expectedKeys();
+            waits |= step.waitsForPerson();
+            travelling += step.travelling();
+        }
+        listener.progressed(new OperationListener.Progress(
+                state,
+                slots,
+                foundSlots,
+                allSlots,
+                byStep,
+                new OperationListener.Keys(keys, found, expected),
+                travelling,
+                waits,
+                awaited));
+    }
+
+    private static int slots(OperationStep step) {
+        return slots(step.step());
+    }
+
+    private static int slots(PlanStep step) {
+        return step instanceof PlanStep.MoveSlots moved ? moved.move().slots().size() : 0;
+    }
+
+    /** After the journal has become unwritable nothing begins any more, and what is open is brought to its end. */
+    private boolean note(OperationEvent event) {
+        OperationState after = state.after(event);
+        if (unwritable == null) {
+            try {
+                journal.append(event, System.currentTimeMillis());
+            } catch (IOException e) {
+                unwritable = e;
+                stopRunning();
+            }
+        }
+        boolean mustBeWritten = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Copying;
+        if (unwritable == null || !mustBeWritten) {
+            state = after;
+        }
+        if (unwritable != null && !mustBeWritten) {
+            journal.owe(event, System.currentTimeMillis());
+        }
+        return unwritable == null;
+    }
+}

@@ -1,0 +1,497 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.app.engine.monitor.poll.SessionWork;
+import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
+import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
+import org.clusterarium.app.engine.monitor.survey.OutsideServer;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.backup.BackupScan;
+import org.clusterarium.app.engine.operation.backup.NodeReaders;
+import org.clusterarium.app.engine.operation.preflight.MoveRisks;
+import org.clusterarium.app.engine.operation.preflight.Preflight;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.model.keyspace.KeyInventory;
+import org.clusterarium.model.keyspace.KeyOrigin;
+import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Recovery;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
+import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Operations of one session: at most one is under way, on a thread of its own; the command line uses the same {@link OperationRun}. */
+public final class OperationService implements SessionWork {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
+    private static final Duration TIMEOUT_AT_THE_END = Duration.ofSeconds(15);
+
+    private final SessionAccess place;
+    private final OperationContext context;
+    private final OperationJournals journals;
+    private final SessionFiles files;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    /** An operation either goes on or is cancelled, not both at once. */
+    private final Object turn = new Object();
+
+    private @Nullable OperationRun run;
+    private @Nullable Thread running;
+    private boolean starting;
+    private boolean closed;
+
+    public OperationService(SessionAccess place, OperationContext context, OperationJournals journals) {
+        this.place = place;
+        this.context = context;
+        this.journals = journals;
+        files = new SessionFiles(place, journals);
+    }
+
+    /** On the servers of a session. Backups go to a folder beside that of the journals. */
+    public static SessionWork on(SessionAccess place, Path journals) {
+        OperationContext context = new OperationContext(
+                place.gateway().forSteps(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
+        return new OperationService(
+                place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
+    }
+
+    /** Makes the operations of a lab, whose journals end with it. */
+    public static SessionWork onLab(SessionAccess place) {
+        return on(place, place.guide().ownFolder().orElseThrow().resolve("operations"));
+    }
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures) {
+        return survey(measures, SurveyProgress.NONE);
+    }
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
+        return async(() -> files.addTo(
+                place.survey(measures, progress),
+                known().filter(one -> !one.isOver()).isPresent()));
+    }
+
+    @Override
+    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+        return async(() -> MoveRisks.of(context, plan, MergedView.of(views()), progress));
+    }
+
+    @Override
+    public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
+        return async(() -> questions.apply(new NodeInvestigator(
+                new NodeInvestigator.Access(place.gateway(), place.secrets()),
+                place.guide().nodes())));
+    }
+
+    @Override
+    public CompletionStage<KeyInventory> keySpace(KeyOrigin origin, ReadingProgress progress) {
+        KeySpaceReading reading = new KeySpaceReading(progress);
+        return async(() -> switch (origin) {
+            case KeyOrigin.Files files -> reading.ofFiles(files);
+            case KeyOrigin.Servers servers ->
+                reading.ofServers(
+                        servers, place.survey(Set.of(), SurveyProgress.NONE).picture(), place.gateway());
+        });
+    }
+
+    @Override
+    public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
+        return async(() -> ConfigurationChange.plan(
+                place.gateway().forPolling(),
+                place.survey(Set.of(), SurveyProgress.NONE).picture(),
+                place.look().stream()
+                        .filter(node -> nodes.contains(node.address().hostAndPort()))
+                        .toList(),
+                // the form offers only nodes that answer
+                any -> true,
+                option,
+                value));
+    }
+
+    @Override
+    public CompletionStage<EmptyNode> candidate(NodeAddress address) {
+        return async(() -> {
+            place.gateway().logInAsUsual(address);
+            return newcomers().ask(MergedView.of(MemberViews.of(place.look())), address, place.guide()::hostOf);
+        });
+    }
+
+    @Override
+    public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
+        return async(() -> {
+            boolean isMember = place.guide().nodes().stream()
+                    .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
+            // a member keeps its login; the planner refuses it as a source
+            return isMember
+                    ? OutsideServer.databases(place.gateway().forPolling(), source)
+                    : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
+        });
+    }
+
+    @Override
+    public CompletionStage<RestoreFacts> backup(String folder) {
+        return async(() -> {
+            BackupScan.Result found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
+            return NodeReaders.ask(place.gateway().forPolling(), MergedView.of(views()), found.content());
+        });
+    }
+
+    private JoinCandidates newcomers() {
+        return new JoinCandidates(place.gateway().forPolling(), place.guide().routes(), place.guide()::reachedAt);
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+        return async(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
+    }
+
+    /** An operation that has failed makes room for a plan that fits the cluster. It stays where it is, as after {@link #leave}. */
+    private Plan leaveFailed(Plan next) throws IOException, InterruptedException {
+        OperationRun failed = known().filter(OperationRun::hasFailed).orElse(null);
+        if (failed != null) {
+            requireMayChange();
+            Preflight.require(next, views());
+            endWaiting(failed);
+            synchronized (turn) {
+                failed.leave(failed.settle(views()));
+                release(failed);
+            }
+        }
+        return next;
+    }
+
+    private OperationProgress startNext(Plan plan, OperationPace pace) throws IOException {
+        List<NodeView> views = views();
+        ClusterTopology now = MergedView.of(views);
+        journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
+        Preflight.require(plan, views);
+        if (plan.kind() == PlanKind.CREATE) {
+            newcomers().requireEmpty(plan);
+        }
+        OperationRun next =
+                OperationRun.begin(context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+        return launch(next, next.attempt(now));
+    }
+
+    @Override
+    public synchronized Optional<OperationProgress> current() {
+        return Optional.ofNullable(run).map(OperationRun::progress);
+    }
+
+    @Override
+    public void pause() {
+        known().ifPresent(OperationRun::pause);
+    }
+
+    @Override
+    public void resume() {
+        OperationRun one;
+        synchronized (this) {
+            one = run;
+            if (one == null || one.isOver() || starting || running != null && !one.hasFailed()) {
+                return;
+            }
+            starting = true;
+        }
+        async(() -> goOn(one)).whenComplete((progress, failure) -> {
+            synchronized (this) {
+                starting = false;
+            }
+            if (failure != null) {
+                one.problem(Optional.of(Reason.of(failure)));
+            }
+        });
+    }
+
+    private OperationProgress goOn(OperationRun one) throws IOException, InterruptedException {
+        requireMayChange();
+        endWaiting(one);
+        List<NodeView> views = views();
+        synchronized (turn) {
+            return one.isOver() ? one.progress() : launch(one, one.attempt(views));
+        }
+    }
+
+    /** What has failed may still wait for the successor of a master; the person has decided otherwise. */
+    private void endWaiting(OperationRun one) throws InterruptedException {
+        Thread last;
+        synchronized (this) {
+            last = running;
+        }
+        if (last != null && one.hasFailed()) {
+            one.pause();
+            last.join();
+        }
+    }
+
+    @Override
+    public void cancel() {
+        known().ifPresent(one -> async(() -> {
+                    endWaiting(one);
+                    synchronized (turn) {
+                        one.cancel();
+                        release(one);
+                    }
+                    return one.state();
+                })
+                .exceptionally(failure -> {
+                    one.problem(Optional.of(Reason.of(failure)));
+                    return one.state();
+                }));
+    }
+
+    @Override
+    public void setPace(OperationPace pace) {
+        known().ifPresent(one -> one.setPace(pace));
+    }
+
+    @Override
+    public void proceed() {
+        known().ifPresent(OperationRun::proceed);
+    }
+
+    @Override
+    public CompletionStage<List<UnfinishedOperation>> unfinished() {
+        return async(() -> {
+            List<NodeView> views = views();
+            List<UnfinishedOperation> left = new ArrayList<>();
+            for (Path path : journals.unfinished(MergedView.of(views))) {
+                if (!JournalFile.isInUse(path)) {
+                    OperationState state = OperationRun.left(path);
+                    left.add(new UnfinishedOperation(
+                            state, JournalFile.startedMillis(path), RecoveryAdvisor.advise(state, views)));
+                }
+            }
+            return List.copyOf(left);
+        });
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
+        return begin(() -> {
+            List<NodeView> views = views();
+            OperationRun one = reopen(id, MergedView.of(views), pace);
+            OperationRun.Attempt attempt;
+            try {
+                attempt = one.attempt(views);
+            } catch (RuntimeException refused) {
+                // otherwise it could not be resumed when what is missing is there
+                one.closeQuietly();
+                throw refused;
+            }
+            return launch(one, attempt);
+        });
+    }
+
+    @Override
+    public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
+        return begin(() -> {
+            List<NodeView> found = views();
+            try (OperationRun one = reopen(id, MergedView.of(found), pace)) {
+                List<NodeView> views = one.settle(found);
+                ClusterTopology now = MergedView.of(views);
+                Recovery recovery = one.recovery(views);
+                if (recovery.wayBack().isEmpty()) {
+                    one.leave(views);
+                    return one.progress();
+                }
+                OperationRun back = one.wayBack(journals, recovery, now, OperationListener.NONE);
+                return launch(back, back.attempt(now));
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> leave(String id) {
+        return async(() -> {
+                    List<NodeView> views = views();
+                    try (OperationRun one = reopen(id, MergedView.of(views), OperationPace.FULL)) {
+                        one.leave(one.settle(views));
+                        return one.state();
+                    }
+                })
+                .thenAccept(state -> {});
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running != null;
+    }
+
+    @Override
+    public void close() {
+        Thread thread;
+        OperationRun last;
+        synchronized (this) {
+            closed = true;
+            thread = running;
+            last = run;
+        }
+        try {
+            if (thread != null && last != null) {
+                last.pause();
+                if (!thread.join(TIMEOUT_AT_THE_END)) {
+                    LOG.warn("No safe point was reached in time; the next start finds {}", last.journal());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (last != null) {
+            last.closeQuietly();
+        }
+        threads.shutdown();
+    }
+
+    private OperationProgress launch(OperationRun one, OperationRun.Attempt attempt) {
+        Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
+            try {
+                attempt.run();
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
+                one.problem(Optional.of(Reason.of(e)));
+            } finally {
+                stopped(one);
+            }
+        });
+        synchronized (this) {
+            if (closed || running != null) {
+                one.closeQuietly();
+                throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
+            }
+            OperationRun before = run;
+            if (before != null && before != one) {
+                before.closeQuietly();
+            }
+            run = one;
+            running = thread;
+        }
+        one.problem(Optional.empty());
+        thread.start();
+        return one.progress();
+    }
+
+    private void stopped(OperationRun one) {
+        synchronized (this) {
+            running = null;
+        }
+        release(one);
+        files.note(one.state());
+        place.guide().stopped(one.state());
+        place.guide().refresh();
+    }
+
+    private void release(OperationRun one) {
+        if (one.isOver()) {
+            one.closeQuietly();
+        }
+    }
+
+    /** Work after which another operation is under way; refused while one is. */
+    private CompletionStage<OperationProgress> begin(Callable<OperationProgress> work) {
+        return async(() -> {
+            requireMayChange();
+            synchronized (this) {
+                OperationRun last = run;
+                if (starting || running != null) {
+                    throw new RefusedException(PlanObstacle.UNDER_WAY);
+                }
+                if (last != null && !last.isOver()) {
+                    throw new RefusedException(PlanObstacle.STOPPED_ON_ITS_WAY);
+                }
+                starting = true;
+            }
+            try {
+                return work.call();
+            } finally {
+                synchronized (this) {
+                    starting = false;
+                }
+            }
+        });
+    }
+
+    private void requireMayChange() {
+        if (place.gateway().mode() == ConnectionMode.OBSERVE) {
+            throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
+        }
+    }
+
+    private OperationRun reopen(String id, ClusterTopology now, OperationPace pace) throws IOException {
+        for (Path path : journals.unfinished(now)) {
+            if (JournalFile.id(path).equals(id)) {
+                return OperationRun.reopen(context, path, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+            }
+        }
+        throw new RefusedException(PlanObstacle.NOT_LEFT, id);
+    }
+
+    private List<NodeView> views() {
+        List<NodeView> views = MemberViews.of(place.look());
+        if (views.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
+        }
+        return views;
+    }
+
+    private synchronized Optional<OperationRun> known() {
+        return Optional.ofNullable(run);
+    }
+
+    private <T> CompletableFuture<T> async(Callable<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            threads.execute(() -> {
+                try {
+                    result.complete(work.call());
+                } catch (Exception e) {
+                    result.completeExceptionally(
+                            e instanceof IllegalStateException ? e : new IllegalStateException(Failures.message(e), e));
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Nothing begins after the end", e);
+            result.completeExceptionally(new RefusedException(PlanObstacle.CONNECTION_CLOSED));
+        }
+        return result;
+    }
+}

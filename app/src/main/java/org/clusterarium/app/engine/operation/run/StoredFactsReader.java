@@ -1,0 +1,114 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.StoredFacts.OpenJournal;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Reads what the files of this program know about a deployment: unfinished operations, and replicas outside a cluster that their master no longer lists. A
+ * master forgets a replica together with its link, so only an earlier survey knows of it. Blocks.
+ *
+ * @param watcher asks servers at their reachable addresses
+ */
+public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, SecretSupplier secrets, KnownServers known) {
+    /**
+     * The replicas that were seen earlier, and that no master lists now.
+     *
+     * @param cutOff that answer, and follow one of the servers that were found
+     * @param silent {@code host:port} of those that do not answer, or were gone for too long to be given the password
+     */
+    public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent) {}
+
+    /**
+     * Returns the unfinished operations on these nodes.
+     *
+     * @throws IOException if the folder of the journals cannot be read
+     */
+    public static List<OpenJournal> openJournals(OperationJournals journals, ClusterTopology nodes) throws IOException {
+        return journals.unfinished(nodes).stream()
+                .map(journal -> new OpenJournal(String.valueOf(journal.getFileName()), JournalFile.isInUse(journal)))
+                .toList();
+    }
+
+    /**
+     * Asks for the replicas that are absent, and notes which servers belong together now. For servers outside a cluster only.
+     *
+     * @param answering the reachable addresses of the servers that were found
+     * @param hasSentinels whether Sentinels watch the servers. They miss replicas themselves
+     */
+    public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, boolean hasSentinels) {
+        AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
+        Set<String> found =
+                answering.stream().map(NodeAddress::hostAndPort).collect(Collectors.toCollection(LinkedHashSet::new));
+        if (found.isEmpty()) {
+            return absent;
+        }
+        if (!hasSentinels) {
+            known.companions(found).forEach(server -> ask(server, found, absent));
+            absent.silent().removeAll(known.replaced(found, absent.silent()));
+        }
+        absent.cutOff().forEach(server -> found.add(server.hostAndPort()));
+        known.note(found);
+        return absent;
+    }
+
+    private void ask(String server, Set<String> found, AbsentReplicas absent) {
+        int colon = server.lastIndexOf(':');
+        NodeAddress address = new NodeAddress(
+                server.substring(0, colon).replaceAll("[\\[\\]]", ""),
+                Integer.parseInt(server.substring(colon + 1)),
+                0);
+        boolean hasPassword = secrets.secretFor(address)
+                .filter(login -> login.password().length > 0)
+                .isPresent();
+        if (hasPassword && !known.wasJustSeen(server)) {
+            // a stranger at its address would get the password
+            absent.silent().add(server);
+            return;
+        }
+        NodeReply reply = watcher.ask(address, NodeCommand.of("INFO", "replication"));
+        if (reply instanceof NodeReply.Unreachable) {
+            absent.silent().add(server);
+        } else if (reply.text()
+                .map(NodeInfo::parse)
+                .filter(info -> follows(info, found))
+                .isPresent()) {
+            absent.cutOff().add(address);
+        } else if (reply.text().isPresent()) {
+            // it was given another task
+            known.forget(server);
+        }
+    }
+
+    private boolean follows(NodeInfo server, Set<String> masters) {
+        return !server.master()
+                && masters.contains(routes.reachable(server.masterAddress()).hostAndPort());
+    }
+
+    /** Forgets the replicas that a finished plan has detached, so that no later check misses them. */
+    public void forgetDetached(Plan plan) {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.Detach left) {
+                plan.node(left.node())
+                        .ifPresent(node ->
+                                known.forget(routes.reachable(node.address()).hostAndPort()));
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Succession;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Waits for the successors of masters that failed over in the middle of a step.
+ *
+ * @param steps as they were carried out, by their numbers
+ * @param now the cluster before
+ * @param isStopWanted whether an end is wanted
+ * @param listener hears which nodes it waits for, and of none at the end
+ */
+record SuccessorWatch(
+        ClusterGateway gateway,
+        Map<Integer, PlanStep> steps,
+        ClusterTopology now,
+        BooleanSupplier isStopWanted,
+        Consumer<Optional<Reason>> listener) {
+    /** Masters with a longer node timeout are not waited for as long as the cluster needs: a person will have looked by then. */
+    private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
+    /** The time for the votes, which is added to twice the node timeout. */
+    private static final long ELECTION_MILLIS = 5_000;
+
+    private static final long PAUSE_MILLIS = 200;
+
+    /**
+     * Blocks while a replica may still take over.
+     *
+     * @return the cluster in which the steps can go on; empty if they failed for another reason, or no replica took over in time
+     */
+    Optional<List<NodeView>> await(OperationState state, ServerCapabilities capabilities) throws IOException {
+        long timeoutMillis = 2 * nodeTimeoutMillis(state, capabilities) + ELECTION_MILLIS;
+        long began = System.nanoTime();
+        try {
+            while (!isStopWanted.getAsBoolean()
+                    && System.nanoTime() - began < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+                List<NodeView> views =
+                        ServerQuery.views(gateway, members(state.operation().plan()));
+                Optional<Succession> succession =
+                        views.isEmpty() ? Optional.empty() : Succession.of(state, steps, views);
+                if (succession.isEmpty()) {
+                    return Optional.empty();
+                }
+                Optional<NodeId> awaited = succession.get().awaited();
+                if (awaited.isEmpty() && RecoveryAdvisor.advise(state, views).canResume()) {
+                    return Optional.of(views);
+                }
+                awaited.ifPresent(master -> listener.accept(Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, master))));
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted", e);
+        } finally {
+            listener.accept(Optional.empty());
+        }
+    }
+
+    /** Those of before, and newcomers that get slots: without their views they would count as dead. */
+    private Stream<NodeAddress> members(Plan plan) {
+        Stream<NodeAddress> newcomers = steps.values().stream()
+                .flatMap(step -> step instanceof PlanStep.MoveSlots moved
+                        ? Stream.of(moved.move().target())
+                        : Stream.empty())
+                .distinct()
+                .filter(target -> now.node(target).isEmpty())
+                .flatMap(target -> plan.node(target).stream())
+                .map(PlannedNode::address);
+        return Stream.concat(now.nodes().stream().filter(ClusterNode::isUsable).map(ClusterNode::address), newcomers);
+    }
+
+    private long nodeTimeoutMillis(OperationState state, ServerCapabilities capabilities) {
+        return state.steps(StepStatus.FAILED).stream()
+                .flatMap(failed -> Succession.masters(steps.get(failed.number())).stream())
+                .mapToLong(node -> Math.min(LONGEST_NODE_TIMEOUT_MILLIS, capabilities.nodeTimeoutMillis(node)))
+                .max()
+                .orElse(0);
+    }
+}

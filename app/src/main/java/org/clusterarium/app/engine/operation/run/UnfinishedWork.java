@@ -1,0 +1,192 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.SlotCommands;
+import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.operation.SlotSituation;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * What an operation that stopped has left at the servers: moves that they go on with by themselves, and copies of keys. Blocks.
+ *
+ * @param now each node as it describes itself
+ */
+record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopology now) {
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Copies that lie at the target of an open slot are of this operation, unless it met keys of others. */
+    RunnerOptions goingOn(RunnerOptions options) {
+        return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
+                .withRelayed(unbroken());
+    }
+
+    /** Masters whose keys this operation may have copied, and that know best which slots they let go. */
+    private Set<NodeId> unbroken() {
+        // a replica that took over does not know the marks of its master, and an epoch of its own tells of that
+        return state.operation().before().masters().stream()
+                .filter(master -> state.copies()
+                        && now.node(master.id())
+                                .filter(one -> one.isMaster() && one.configEpoch() == master.configEpoch())
+                                .isPresent())
+                .map(ClusterNode::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** How the living nodes see the cluster by now. */
+    List<NodeView> views() {
+        return ServerQuery.views(
+                gateway, now.nodes().stream().filter(ClusterNode::isUsable).map(ClusterNode::address));
+    }
+
+    /** Moves that the servers go on with. They must end before the operation goes back or is left: otherwise slots would change hands afterwards. */
+    Collection<AtomicMove> runningMoves() {
+        Map<NodeId, AtomicMove> running = new TreeMap<>();
+        Stream.of(StepStatus.BEGUN, StepStatus.INTERRUPTED, StepStatus.FAILED)
+                .flatMap(status -> state.steps(status).stream())
+                .flatMap(step -> step.move().stream())
+                .flatMap(move -> Stream.of(MoveDriver.values())
+                        .filter(MoveDriver::isAtomic)
+                        .map(driver -> new AtomicMove(driver, move)))
+                .filter(move -> task(move).isPresent())
+                .forEach(move -> running.put(move.node(), move));
+        return running.values();
+    }
+
+    /** Cancels them, and waits until they have ended one way or the other. Returns why some may go on. */
+    List<Reason> cancel(Collection<AtomicMove> running) {
+        List<Reason> left = new ArrayList<>();
+        long end = System.nanoTime() + TIMEOUT_NANOS;
+        running.forEach(move -> task(move).ifPresent(task -> ask(move, move.cancel(task.name()))));
+        for (AtomicMove move : running) {
+            while (task(move).isPresent()) {
+                if (System.nanoTime() > end) {
+                    left.add(Reason.of(PlanObstacle.SERVERS_GO_ON, move.move().slots(), move.node()));
+                    break;
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+        return left;
+    }
+
+    private Optional<ServerTask> task(AtomicMove move) {
+        return move.find(ServerTask.list(ask(move, move.poll())), Set.of())
+                .filter(task -> !task.state().isOver());
+    }
+
+    private NodeReply ask(AtomicMove move, NodeCommand command) {
+        NodeReply none = new NodeReply.Nil();
+        return now.node(move.node())
+                .filter(ClusterNode::isUsable)
+                .map(node -> gateway.send(node.address(), command)
+                        .exceptionally(refused -> none)
+                        .toCompletableFuture()
+                        .join())
+                .orElse(none);
+    }
+
+    /**
+     * Deletes copies of keys whose slots the source has not let go, and closes the slots. A later repair would take the copies for keys on their way, and
+     * bring back what clients have deleted meanwhile.
+     *
+     * @return what stays half done although it should not
+     * @throws RefusedException if there are copies, and the mode does not permit it
+     */
+    List<Reason> removeCopies() {
+        Map<NodeId, SlotSet> copies = copies();
+        if (!copies.isEmpty() && gateway.mode() == ConnectionMode.OBSERVE) {
+            throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
+        }
+        List<Reason> staying = new ArrayList<>();
+        copies.forEach((target, copied) -> {
+            SlotSet open = copied;
+            try {
+                for (int slot : copied.stream().toArray()) {
+                    remove(target, slot);
+                    open = open.minus(SlotSet.ofSlots(List.of(slot)));
+                }
+            } catch (RefusedException refused) {
+                staying.add(Reason.of(PlanObstacle.COPIES_STAY, open.toString(), target, refused.reason()));
+            }
+        });
+        // with the copies go the marks of their slots
+        return Stream.concat(RecoveryAdvisor.advise(state, views()).left().stream(), staying.stream())
+                .toList();
+    }
+
+    /** The slots of which each target has copies. */
+    private Map<NodeId, SlotSet> copies() {
+        Set<NodeId> sources = unbroken();
+        Map<NodeId, SlotSet> slots = new TreeMap<>();
+        for (SlotMove move : state.operation().plan().moves()) {
+            Optional<ClusterNode> source = now.node(move.source()).filter(node -> sources.contains(node.id()));
+            Optional<ClusterNode> target = now.node(move.target()).filter(ClusterNode::isMaster);
+            if (source.isPresent() && target.isPresent()) {
+                List<Integer> copied = move.slots().stream()
+                        .filter(slot -> SlotSituation.of(slot, source.get(), target.get(), Optional.empty())
+                                == SlotSituation.COPYING)
+                        .boxed()
+                        .toList();
+                slots.merge(move.target(), SlotSet.ofSlots(copied), SlotSet::plus);
+            }
+        }
+        slots.values().removeIf(SlotSet::isEmpty);
+        return slots;
+    }
+
+    private void remove(NodeId target, int slot) {
+        // keys are copied in the first database only
+        NodeCommand list = new SlotPlace(slot, 0).list(SlotRelay.MAX_KEYS);
+        for (List<byte[]> keys = send(target, List.of(list)).texts();
+                !keys.isEmpty();
+                keys = send(target, List.of(list)).texts()) {
+            send(target, SlotRelay.drop(keys));
+        }
+        send(target, SlotCommands.setSlots(SlotSet.ofSlots(List.of(slot)), "STABLE"));
+    }
+
+    /** Returns the first reply. */
+    private NodeReply send(NodeId target, List<NodeCommand> commands) {
+        List<NodeReply> replies = gateway.sendAll(now.node(target).orElseThrow().address(), commands)
+                .toCompletableFuture()
+                .join();
+        for (NodeReply reply : replies) {
+            if (!reply.isOk()) {
+                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, target, Reason.said(reply));
+            }
+        }
+        return replies.getFirst();
+    }
+}

@@ -1,0 +1,278 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.SlotKeys;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * A move of slots that the servers do themselves. Who owns the slots is believed more than what the server says of its task: lists of tasks are
+ * lost when it restarts. So each round begins by asking for the owners, and a task that an earlier process began is found again.
+ */
+final class AtomicSlotMigrationStep implements Step {
+    /** Without progress: a node may still be at its last task, or word of an owner may have to come to it first. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** A server that begins anew by itself does so each second. */
+    private static final int MAX_RETRIES = 10;
+
+    /** How often this step starts a task, if the servers give up for a reason that may pass. */
+    private static final int MAX_STARTS = 50;
+
+    private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
+
+    private final StepContext context;
+    private final SlotMove whole;
+    private final MoveDriver driver;
+
+    /** The slots that had not arrived at the beginning of the round. */
+    private AtomicMove move;
+
+    private int starts;
+
+    /** Whether the servers may be at it: then a stop waits for its end. */
+    private boolean mayRun;
+
+    private boolean isCancelled;
+
+    /** Why the step fails unless all slots have arrived. */
+    private Optional<Reason> failure = Optional.empty();
+
+    private int arrivedSlots;
+    private long keysToMove;
+    private long keysOfTargetBefore;
+    private long movedKeys;
+
+    AtomicSlotMigrationStep(StepContext context, SlotMove whole) {
+        this.context = context;
+        this.whole = whole;
+        driver = context.capabilities().driver(whole);
+        move = new AtomicMove(driver, whole);
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(whole.source(), "cluster|nodes").at(whole.target(), "cluster|nodes");
+        if (driver == MoveDriver.CLUSTER_MIGRATION) {
+            rights.at(move.node(), "cluster|migration");
+        } else {
+            rights.at(move.node(), "cluster|migrateslots", "cluster|getslotmigrations", "cluster|cancelslotmigrations");
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        for (SlotSet left = slotsLeft(io, deadline); !left.isEmpty(); left = slotsLeft(io, deadline)) {
+            if (failure.isPresent()) {
+                throw new RefusedException(failure.get());
+            }
+            io.checkStop();
+            move = new AtomicMove(driver, new SlotMove(whole.source(), whole.target(), left));
+            List<ServerTask> tasks = tasks(io, deadline);
+            Optional<String> running = move.findRunning(tasks).map(ServerTask::name);
+            if (running.isPresent() || start(io, deadline)) {
+                follow(
+                        io,
+                        deadline,
+                        running,
+                        tasks.stream().map(ServerTask::name).collect(Collectors.toSet()));
+            }
+        }
+        // only now does the target show the keys that it was importing
+        setMovedKeys(io, countKeys(io, whole.target()));
+    }
+
+    /** Returns the slots that the target does not own yet, as soon as both ends agree. */
+    private SlotSet slotsLeft(StepIo io, Deadline deadline) {
+        while (true) {
+            List<NodeReply> views = io.askEach(
+                    List.of(context.addressOf(whole.source()), context.addressOf(whole.target())), ServerQuery.VIEW);
+            boolean hasSource = views.get(0).text().isPresent();
+            if (!hasSource || views.get(1).text().isEmpty()) {
+                NodeId silent = hasSource ? whole.target() : whole.source();
+                retry(
+                        io,
+                        deadline,
+                        Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.said(views.get(hasSource ? 1 : 0))));
+                continue;
+            }
+            ClusterNode source = itself(views.get(0), whole.source());
+            ClusterNode target = itself(views.get(1), whole.target());
+            SlotSet left = whole.slots().minus(target.slots());
+            io.progress().doneSlots += whole.slots().size() - left.size() - arrivedSlots;
+            arrivedSlots = whole.slots().size() - left.size();
+            // a source whose last slot has left may be a replica of the target by now
+            if (!target.isMaster() || !source.isMaster() && !left.isEmpty()) {
+                throw new RefusedException(
+                        PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+            }
+            SlotSet disputed =
+                    whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
+            if (disputed.isEmpty()) {
+                return left;
+            }
+            retry(io, deadline, Reason.of(PlanObstacle.OWNERS_DISPUTED, disputed.toString()));
+        }
+    }
+
+    private static ClusterNode itself(NodeReply view, NodeId node) {
+        return StepIo.itself(ClusterNodesParser.parse(view.text().orElseThrow()), node);
+    }
+
+    private List<ServerTask> tasks(StepIo io, Deadline deadline) {
+        while (true) {
+            NodeReply reply = io.ask(move.node(), move.poll());
+            if (reply instanceof NodeReply.Array) {
+                return ServerTask.list(reply);
+            } else if (reply.answered()) {
+                throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.said(reply));
+            }
+            retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.said(reply)));
+        }
+    }
+
+    /** Returns false if the server has refused for a reason that may pass. Without a reply the task may have begun. */
+    private boolean start(StepIo io, Deadline deadline) {
+        keysToMove = countKeys(io, whole.source());
+        keysOfTargetBefore = keys(io.ask(whole.target(), KEYSPACE));
+        starts++;
+        NodeReply reply = io.ask(move.node(), move.start());
+        mayRun = !(reply instanceof NodeReply.Error);
+        if (reply instanceof NodeReply.Error refused) {
+            Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.said(refused));
+            if (!AtomicMove.isTransient(refused.message())) {
+                throw new RefusedException(refusal);
+            }
+            retry(io, deadline, refusal);
+        }
+        return mayRun;
+    }
+
+    /**
+     * Polls a task until it has ended or is lost.
+     *
+     * @param found its name if it was running already
+     * @param earlier the names of the tasks before it was started
+     */
+    private void follow(StepIo io, Deadline deadline, Optional<String> found, Set<String> earlier) {
+        Optional<String> name = found;
+        do {
+            List<ServerTask> tasks = tasks(io, deadline);
+            Optional<ServerTask> ours = name.isEmpty() ? move.find(tasks, earlier) : named(tasks, name.get());
+            mayRun = ours.filter(task -> !task.state().isOver()).isPresent();
+            name = ours.map(ServerTask::name);
+            if (ours.isEmpty()) {
+                retry(io, deadline, Reason.of(PlanObstacle.MIGRATION_FORGOTTEN, move.node()));
+            } else if (mayRun) {
+                attend(io, deadline, ours.get(), tasks);
+            } else if (ours.get().state() == ServerTask.State.FAILED) {
+                retry(io, deadline, whyFailed(io, ours.get()));
+            } else if (ours.get().state() == ServerTask.State.CANCELLED && !isCancelled) {
+                String message = ours.get().message();
+                failure = Optional.of(
+                        Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
+            }
+        } while (mayRun);
+    }
+
+    private static Optional<ServerTask> named(List<ServerTask> tasks, String name) {
+        return tasks.stream().filter(task -> task.name().equals(name)).findFirst();
+    }
+
+    /** Cancels a running task if it is hopeless or a stop is wanted. Nothing is half done then: the source owns the slots until the end. */
+    private void attend(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
+        boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MAX_RETRIES;
+        if (!isCancelled && (isHopeless || io.isStopping() && !move.cancelsOthers(all, ours.name()))) {
+            failure = Optional.of(Reason.of(
+                            PlanObstacle.MIGRATION_HOPELESS,
+                            ours.retries(),
+                            Reason.of(PlanObstacle.SAID, ours.message())))
+                    .filter(any -> isHopeless);
+            isCancelled = true;
+            io.ask(move.node(), move.cancel(ours.name()));
+            io.sleepThroughStop(StepIo.POLL_INTERVAL);
+        } else {
+            deadline.restart();
+            estimate(io);
+            io.sleepThroughStop(io.shortPause());
+        }
+    }
+
+    /** Asks the other end, which may know better. Returns a reason that may pass, and throws {@link RefusedException} for any other. */
+    private Reason whyFailed(StepIo io, ServerTask ours) {
+        Optional<ServerTask> theirs = named(ServerTask.list(io.ask(move.otherNode(), move.poll())), ours.name());
+        Stream<Reason> more = theirs.filter(task -> !task.message().equals(ours.message())).stream()
+                .map(task -> Reason.of(
+                        PlanObstacle.NODE_SAYS, move.otherNode(), Reason.of(PlanObstacle.SAID, task.message())));
+        Reason words = Reason.of(
+                PlanObstacle.MIGRATION_GIVEN_UP,
+                Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more)
+                        .toList());
+        if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
+            throw new RefusedException(PlanObstacle.MIGRATION_UNREADABLE, words);
+        } else if (words.all()
+                .noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
+            throw new RefusedException(words);
+        }
+        return words;
+    }
+
+    /** Waits for the next attempt while there is hope. */
+    private void retry(StepIo io, Deadline deadline, Reason complaint) {
+        if (starts >= MAX_STARTS) {
+            throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
+        } else if (mayRun && !deadline.isOver()) {
+            io.sleepThroughStop(StepIo.POLL_INTERVAL);
+        } else {
+            deadline.retry(complaint);
+        }
+    }
+
+    /** INFO counts the keys that CLUSTER MIGRATION is importing. MIGRATESLOTS hides them. */
+    private void estimate(StepIo io) {
+        if (driver == MoveDriver.CLUSTER_MIGRATION && movedKeys < keysToMove) {
+            long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE)))
+                    .getFirst());
+            setMovedKeys(io, Math.clamp(keys - keysOfTargetBefore, movedKeys, keysToMove));
+            io.progress().travelling =
+                    (double) movedKeys / keysToMove * move.move().slots().size();
+        }
+    }
+
+    private void setMovedKeys(StepIo io, long keys) {
+        io.progress().movedKeys += keys - movedKeys;
+        movedKeys = keys;
+    }
+
+    /** How many keys of the slots of this round a node has. */
+    private long countKeys(StepIo io, NodeId node) {
+        SlotKeys counter =
+                new SlotKeys(context.gateway(), context.capabilities().databases());
+        return io.await(counter.at(context.addressOf(node), move.move().slots())).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    private static long keys(NodeReply keyspace) {
+        return keyspace.text().map(NodeInfo::parse).map(NodeInfo::keys).orElse(0L);
+    }
+}

@@ -1,0 +1,81 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
+
+/** {@link PlanStep.AwaitReplica}. Copying a big master takes its time: only a link that stays down without a copy under way is a failure. */
+record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /**
+     * A replica that its master does not let in begins anew each second, and says for a part of it that it copies (seen on redis 7.0: a third of the
+     * polls). One that says so for longer than this really copies.
+     */
+    private static final Duration SYNC_ATTEMPT = Duration.ofSeconds(2);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "info").at(step.master(), "info");
+        if (context.isCluster()) {
+            rights.at(step.replica(), "cluster|nodes");
+        }
+    }
+
+    /** The replica has caught up when it has what the master had when the link was first seen up. */
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Deadline attempt = io.deadline(SYNC_ATTEMPT);
+        long wanted = -1;
+        while (true) {
+            List<NodeReply> replies = io.askWithTimeout(List.of(info(step.replica()), info(step.master())));
+            Optional<NodeInfo> replica = replies.get(0).text().map(NodeInfo::parse);
+            Optional<NodeInfo> master = replies.get(1).text().map(NodeInfo::parse);
+            boolean isLinked = master.isPresent()
+                    && replica.filter(info -> !info.master() && info.masterLinkUp())
+                            .isPresent();
+            wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
+            if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
+                PlanObstacle what =
+                        isCopying(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
+                if (what == PlanObstacle.STILL_COPIES) {
+                    deadline.restart();
+                }
+                deadline.retry(Reason.of(what, step.replica(), step.master()));
+            } else if (followsThisMaster(io, replica.orElseThrow())) {
+                return;
+            } else {
+                deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
+            }
+        }
+    }
+
+    private Question info(NodeId node) {
+        return new Question(context.addressOf(node), StepIo.INFO);
+    }
+
+    /** @param attempt is restarted whenever the replica does not copy */
+    private static boolean isCopying(Optional<NodeInfo> replica, Optional<NodeInfo> master, Deadline attempt) {
+        boolean isShutOut = master.filter(info -> info.replicas().isEmpty()).isPresent();
+        if (isShutOut || replica.filter(NodeInfo::synchronising).isEmpty()) {
+            attempt.restart();
+        }
+        return attempt.isOver();
+    }
+
+    private boolean followsThisMaster(StepIo io, NodeInfo replica) {
+        return context.isCluster()
+                ? StepIo.itself(io.view(step.replica()), step.replica())
+                        .masterId()
+                        .equals(Optional.of(step.master()))
+                : ServerRole.follows(replica, context.addressOf(step.master()));
+    }
+}

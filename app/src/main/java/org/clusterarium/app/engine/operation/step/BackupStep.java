@@ -1,0 +1,102 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.operation.backup.BackupFiles;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/** The steps that write the files of a backup. */
+final class BackupStep {
+    private BackupStep() {}
+
+    private interface Content {
+        /** Writes files, and returns what it has checked. Blocks. */
+        List<Verification> to(BackupFiles files) throws IOException;
+    }
+
+    private static void write(StepIo io, Content content) {
+        Path folder = io.context().servers().backups();
+        io.progress().verifications = io.inBackground(() -> {
+            try {
+                return content.to(new BackupFiles(folder));
+            } catch (RefusedException refused) {
+                throw refused;
+            } catch (IOException | IllegalStateException | CommandRefusedException e) {
+                throw new RefusedException(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    /** {@link PlanStep.SaveData}. The file has the id of the master, even if a replica is read. */
+    record SaveData(PlanStep.SaveData step) implements Step {
+        @Override
+        public void needs(RequiredRights rights) {
+            rights.at(step.node(), "sync");
+        }
+
+        @Override
+        public void run(StepIo io) {
+            StepContext context = io.context();
+            NodeAddress read = context.addressOf(step.node());
+            NodeAddress master = context.addressOf(step.master());
+            write(io, files -> List.of(files.save(context.servers().data(), read, master, step.master())));
+        }
+    }
+
+    /** {@link PlanStep.SaveTopology}. */
+    record SaveTopology() implements Step {
+        @Override
+        public void needs(RequiredRights rights) {
+            rights.viewOfAll();
+        }
+
+        @Override
+        public void run(StepIo io) {
+            ClusterTopology before = io.context().before();
+            List<NodeView> views = io.views(io.context().members());
+            write(io, files -> {
+                files.save(unmoved(before, views));
+                // as a restore does: this reads the description back, and finds the file of each shard
+                files.shards();
+                return List.of();
+            });
+        }
+
+        /** @throws RefusedException if slots have changed hands since the first copy was made, or are on their way: their keys may be in no copy */
+        private static ClusterTopology unmoved(ClusterTopology before, List<NodeView> views) {
+            ClusterTopology now = MergedView.of(views);
+            boolean isOpen =
+                    now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());
+            // a slot that left and came back has given its master a new epoch
+            boolean hasReturned = before.owners().stream()
+                    .anyMatch(master -> now.node(master.id())
+                            .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
+                            .isPresent());
+            if (isOpen || hasReturned || !shares(now).equals(shares(before))) {
+                throw new RefusedException(PlanObstacle.BACKUP_TORN);
+            }
+            return now;
+        }
+
+        /** The sets of slots that masters own, without the names of the masters: a failover moves no slots. */
+        private static Set<SlotSet> shares(ClusterTopology topology) {
+            return topology.masters().stream()
+                    .map(ClusterNode::slots)
+                    .filter(slots -> !slots.isEmpty())
+                    .collect(Collectors.toSet());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * The steps that are one command to one server.
+ *
+ * @param complaint about the reply to the first command; empty if it was carried out, now or before
+ */
+record CommandStep(
+        NodeAddress server,
+        List<NodeCommand> commands,
+        List<String> rights,
+        Function<NodeReply, Optional<Reason>> complaint)
+        implements Step {
+    /** A node that has an epoch already refuses, and needs no other. */
+    static Step of(StepContext context, PlanStep.SetConfigEpoch step) {
+        NodeCommand command = NodeCommand.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(step.epoch()));
+        return new CommandStep(
+                context.routes().addressOf(step.node()),
+                List.of(command),
+                List.of(),
+                reply -> unless(
+                        reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply)));
+    }
+
+    static Step of(StepContext context, PlanStep.Detach step) {
+        return new CommandStep(
+                context.routes().addressOf(step.node()),
+                ServerRole.becomeMaster(),
+                List.of("replicaof", "info"),
+                reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.said(reply)));
+    }
+
+    static Step of(SentinelStep.Monitor step) {
+        String port = Integer.toString(step.master().port());
+        String quorum = Integer.toString(step.quorum());
+        return sentinel(
+                step.sentinel(),
+                "Duplicate master name",
+                "MONITOR",
+                step.name(),
+                step.master().host(),
+                port,
+                quorum);
+    }
+
+    static Step of(SentinelStep.Remove step) {
+        return sentinel(step.sentinel(), "No such master", "REMOVE", step.name());
+    }
+
+    static Step of(SentinelStep.Set step) {
+        return sentinel(step.sentinel(), "", "SET", step.name(), step.option(), step.value());
+    }
+
+    /** @param alreadyDone in the error of a Sentinel that has done it before; empty if none says so */
+    private static Step sentinel(NodeAddress sentinel, String alreadyDone, String... words) {
+        return new CommandStep(sentinel, List.of(NodeCommand.of("SENTINEL", words)), List.of(), reply -> {
+            boolean isDone =
+                    reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
+            PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
+            return unless(isDone, what, sentinel.hostAndPort(), Reason.said(reply));
+        });
+    }
+
+    private static Optional<Reason> unless(boolean isDone, PlanObstacle what, Object... facts) {
+        return isDone ? Optional.empty() : Optional.of(Reason.of(what, facts));
+    }
+
+    @Override
+    public void needs(RequiredRights required) {
+        rights.forEach(right -> required.at(server, right));
+    }
+
+    @Override
+    public void run(StepIo io) {
+        List<NodeReply> replies = io.askAll(
+                commands.stream().map(command -> new Question(server, command)).toList());
+        complaint.apply(replies.getFirst()).ifPresent(reason -> {
+            throw new RefusedException(reason);
+        });
+    }
+}

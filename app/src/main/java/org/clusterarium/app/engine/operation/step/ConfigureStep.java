@@ -1,0 +1,109 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.operation.SettingTrial;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeId;
+
+/** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
+record ConfigureStep(PlanStep.Configure step) implements Step {
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "config|set", "config|get", "info");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Optional<SettingTrial> trial = step.isTrial()
+                ? Optional.of(new SettingTrial(io.ask(step.node(), SettingTrial.QUESTIONS)))
+                : Optional.empty();
+        io.require(step.node(), PlanObstacle.TAKES_IT_NOT, set(step.value()));
+        trial.ifPresent(before -> watch(io, before));
+        if (step.parameter().equals("appendonly")) {
+            awaitAof(io);
+        }
+        if (step.rewrite()) {
+            io.progress().verifications = List.of(rewrite(io));
+        }
+    }
+
+    private NodeCommand set(String value) {
+        return NodeCommand.of("CONFIG", "SET", step.parameter(), value);
+    }
+
+    /** Also if a stop is wanted: the node must not be left with a value that harms it. */
+    private void watch(StepIo io, SettingTrial trial) {
+        // one poll of each node but the first keeps a large cluster quick
+        boolean isFirst = io.context().plan().steps().getFirst().equals(step);
+        for (long left = isFirst ? SettingTrial.WATCH_MILLIS : 0; ; left -= StepIo.POLL_INTERVAL.toMillis()) {
+            Optional<Reason> harm = trial.harm(io.ask(step.node(), SettingTrial.QUESTIONS));
+            if (harm.isPresent()) {
+                throw undo(io, harm.get());
+            } else if (left <= 0) {
+                return;
+            }
+            io.sleepThroughStop(StepIo.POLL_INTERVAL);
+        }
+    }
+
+    /** Sets the old value again, and returns the failure of the step. */
+    private RefusedException undo(StepIo io, Reason harm) {
+        List<NodeReply> replies =
+                io.ask(step.node(), List.of(set(step.before()), NodeCommand.of("CONFIG", "GET", step.parameter())));
+        boolean isBack = ServerQuery.settings(List.of(replies.getLast())).containsValue(step.before());
+        return new RefusedException(
+                isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                step.node(),
+                step.parameter(),
+                harm);
+    }
+
+    /** A server that starts with {@code appendonly yes} and without that file has no keys. So the option is saved only after the file. */
+    private void awaitAof(StepIo io) {
+        Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
+        while (true) {
+            InfoReply info = InfoReply.of(io.ask(step.node(), StepIo.INFO));
+            boolean isOn = info.number("aof_enabled").orElse(1) == 1;
+            boolean isWriting = info.number("aof_rewrite_in_progress").orElse(1) == 1;
+            boolean isScheduled = info.number("aof_rewrite_scheduled").orElse(1) == 1;
+            if (isOn && !isWriting && info.text("aof_last_bgrewrite_status").equals(Optional.of("err"))) {
+                Reason unwritten = Reason.of(PlanObstacle.AOF_UNWRITTEN, step.node());
+                throw step.isTrial() ? undo(io, unwritten) : new RefusedException(unwritten);
+            } else if (!isOn || !isWriting && !isScheduled) {
+                return;
+            }
+            deadline.retry(Reason.of(PlanObstacle.AOF_PENDING, step.node()));
+        }
+    }
+
+    /** Sends CONFIG REWRITE, and returns what has become of it. */
+    private Verification rewrite(StepIo io) {
+        InfoReply info = InfoReply.of(io.ask(step.node(), StepIo.INFO));
+        Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
+        List<NodeId> node = List.of(step.node());
+        // CONFIG REWRITE would also save an appendonly that has no file yet
+        if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
+            return Verification.passed(PlanObstacle.CHECKED_REWRITE_SKIPPED, node);
+        }
+        NodeReply written = io.ask(step.node(), ServerRole.REMEMBER);
+        if (written.isOk()) {
+            return Verification.passed(PlanObstacle.CHECKED_REWRITE, 1L);
+        }
+        return info.text("config_file").equals(Optional.of(""))
+                ? Verification.passed(PlanObstacle.CHECKED_NO_FILE, node)
+                : Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.said(written));
+    }
+}

@@ -1,0 +1,90 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * The data file of a node that CLUSTER RESET has emptied. The file still holds the keys, and an append-only one on some servers the RESET as
+ * well ({@link KnownDefect#RESET_REPEATED}): at the next start the node would have its old keys again, or leave the cluster that it has joined since.
+ */
+final class DataFile {
+    private static final NodeCommand REWRITE = NodeCommand.of("BGREWRITEAOF");
+    private static final NodeCommand SAVE = NodeCommand.of("BGSAVE");
+    private static final List<String> BUSY =
+            List.of("aof_rewrite_in_progress", "aof_rewrite_scheduled", "rdb_bgsave_in_progress");
+
+    private final StepIo io;
+    private final NodeId node;
+    private boolean isWriting;
+
+    DataFile(StepIo io, NodeId node) {
+        this.io = io;
+        this.node = node;
+    }
+
+    /** Lets a node that has left its cluster write its file anew where it must, and waits for that. */
+    void renew() {
+        beginRenewal(false);
+        awaitWritten();
+    }
+
+    /**
+     * Lets a node that is in no cluster begin to write its file anew, where it must.
+     *
+     * @param isJoining whether the step fails if the node refuses, and would leave the cluster again
+     */
+    void beginRenewal(boolean isJoining) {
+        while (true) {
+            InfoReply state = info();
+            boolean hasLog = state.number("aof_enabled").orElse(0) == 1;
+            boolean repeats = hasLog
+                    && ReportedVersion.of(state)
+                            .filter(KnownDefect.RESET_REPEATED::affects)
+                            .isPresent();
+            boolean isOutdated =
+                    (hasLog || hadKeys(state)) && state.keysByDatabase().isEmpty();
+            if (!repeats && !isOutdated) {
+                return;
+            }
+            NodeReply reply = io.ask(node, hasLog ? REWRITE : SAVE);
+            isWriting = reply.text().isPresent();
+            if (isWriting || !isBusy(state)) {
+                if (!isWriting && isJoining && repeats) {
+                    throw new RefusedException(PlanObstacle.REFUSES, node, REWRITE.words(), Reason.said(reply));
+                }
+                return;
+            }
+            // the one that is under way may have begun before the reset
+            io.sleep(StepIo.POLL_INTERVAL);
+        }
+    }
+
+    /** Waits until the file is written that {@link #beginRenewal} has asked for. */
+    void awaitWritten() {
+        while (isWriting && isBusy(info())) {
+            io.sleep(StepIo.POLL_INTERVAL);
+        }
+    }
+
+    private InfoReply info() {
+        return InfoReply.of(io.ask(node, StepIo.INFO));
+    }
+
+    /** Whether the node has had keys since its start. Otherwise its snapshot holds none either, and a new server may be unable to write one. */
+    private static boolean hadKeys(InfoReply state) {
+        return state.number("rdb_changes_since_last_save").orElse(0) > 0
+                || state.number("master_repl_offset").orElse(0) > 0;
+    }
+
+    private static boolean isBusy(InfoReply state) {
+        return BUSY.stream().anyMatch(field -> state.number(field).orElse(0) == 1);
+    }
+}

@@ -1,0 +1,93 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.SentinelReplyParser;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * What the replica, the old master and the Sentinels say at one moment of a failover.
+ *
+ * @param replies to the {@link #questions}
+ */
+record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> replies) {
+    private static final String IDLE = "no-failover";
+
+    /** INFO for both servers, then the address of the master from each Sentinel. */
+    static List<Question> questions(NodeAddress replica, NodeAddress master, SentinelStep.FailOver step) {
+        NodeCommand where = NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", step.name());
+        return Stream.concat(
+                        Stream.of(new Question(replica, StepIo.INFO), new Question(master, StepIo.INFO)),
+                        step.sentinels().stream().map(sentinel -> new Question(sentinel, where)))
+                .toList();
+    }
+
+    /** Empty if the replica does not answer. The Sentinel ends all connections to a server whose role it changes. */
+    Optional<NodeInfo> ofReplica() {
+        return replies.get(0).text().map(NodeInfo::parse);
+    }
+
+    /** Empty if the old master does not answer. */
+    Optional<NodeInfo> ofMaster() {
+        return replies.get(1).text().map(NodeInfo::parse);
+    }
+
+    /** The master according to each Sentinel that answers. */
+    List<NodeAddress> named() {
+        return replies.subList(2, replies.size()).stream()
+                .flatMap(reply -> SentinelReplyParser.address(reply).stream())
+                .toList();
+    }
+
+    /** A master that a Sentinel names, and that is neither of the two servers. */
+    Optional<NodeAddress> thirdMaster() {
+        return named().stream()
+                .filter(place -> !isSame(place, replica) && !isSame(place, master))
+                .findFirst();
+    }
+
+    boolean isReplicaMaster() {
+        return ofReplica().filter(NodeInfo::master).isPresent();
+    }
+
+    /** Whether the replica or any Sentinel tells of a new master. */
+    boolean isPromoted() {
+        return isReplicaMaster() || named().stream().anyMatch(place -> !isSame(place, master));
+    }
+
+    boolean allNameReplica() {
+        return named().stream().allMatch(place -> isSame(place, replica));
+    }
+
+    /** Whether the replica has all that the master has written. Both must have answered. */
+    boolean isInSync() {
+        return ofReplica().orElseThrow().replicationOffset()
+                >= ofMaster().orElseThrow().replicationOffset();
+    }
+
+    /** Whether the old master lets its writers wait for a coordinated failover. */
+    boolean isMasterFailingOver() {
+        return !InfoReply.of(replies.get(1))
+                .text("master_failover_state")
+                .orElse(IDLE)
+                .equals(IDLE);
+    }
+
+    /** The changes that the old master has counted since its last save. 0 once it is a replica, because it then counts the writes of its new master. */
+    long changes() {
+        InfoReply info = InfoReply.of(replies.get(1));
+        return info.text("role").equals(Optional.of("master"))
+                ? info.number("rdb_changes_since_last_save").orElse(0)
+                : 0;
+    }
+
+    private static boolean isSame(NodeAddress one, NodeAddress other) {
+        return one.hostAndPort().equals(other.hostAndPort());
+    }
+}

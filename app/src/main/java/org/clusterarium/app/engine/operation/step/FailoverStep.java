@@ -1,0 +1,125 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+
+/**
+ * {@link PlanStep.Failover}. A replica that took over some node timeouts ago gets no votes for it again, and its master waits in vain for five seconds. So an
+ * agreed failover that is not over within a second is made without votes: the master's clients wait until the replica has everything, then it takes over.
+ */
+record FailoverStep(StepContext context, PlanStep.Failover step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+    /** How long a server tries a failover ({@code CLUSTER_MF_TIMEOUT}, 5 s), and a little more. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(6);
+
+    private static final Duration VOTES = Duration.ofSeconds(1);
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** If the replica does not have everything by then, the master's clients go on. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(4);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "cluster|failover", "cluster|bumpepoch").viewOfAll();
+        if (isOrderly()) {
+            rights.at(step.master(), "client|pause", "client|unpause");
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Deadline lastAttempt = io.deadline(Duration.ZERO);
+        for (List<ClusterTopology> views = views(io); !isPromotedInAll(views); views = views(io)) {
+            boolean mayBegin = views.stream().allMatch(view -> isReady(view) && !isPromoted(view));
+            if (mayBegin && lastAttempt.isOver() && !deadline.isOver()) {
+                lastAttempt = io.deadline(ATTEMPT);
+                attempt(io);
+            } else {
+                deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+            }
+        }
+    }
+
+    /**
+     * Asks for votes. Redis counts the votes of an earlier election again if a replica takes over twice within some node timeouts. Without a new epoch the others
+     * take that back, and what it acknowledged meanwhile is lost: findings/failover-back-and-forth-loses-writes.sh.
+     */
+    private void attempt(StepIo io) {
+        NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
+                .getLast();
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+        }
+        if (isOrderly() && !io.waitUntil(VOTES, () -> views(io).stream().anyMatch(this::isPromoted))) {
+            takeOverInPause(io);
+        }
+    }
+
+    /** The master's writers wait until all nodes know the new master: what it accepted before then would be lost. */
+    private void takeOverInPause(StepIo io) {
+        try (WritePause pause = new WritePause(io, step.master(), PAUSE)) {
+            Optional<NodeInfo> master = pause.begin() ? io.info(step.master()) : Optional.empty();
+            boolean isInSync = master.isPresent()
+                    && io.waitUntil(CATCH_UP, () -> hasCaughtUp(io, master.get().replicationOffset()))
+                    // a late reply of the replica proves nothing, because the pause may end before the takeover
+                    && pause.elapsed().toSeconds() <= CATCH_UP.toSeconds();
+            if (isInSync
+                    && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
+                io.waitUntil(pause.remaining(), () -> isPromotedInAll(views(io)));
+            }
+        }
+    }
+
+    private boolean hasCaughtUp(StepIo io, long offset) {
+        return io.info(step.replica())
+                .filter(replica -> replica.masterLinkUp() && replica.replicationOffset() >= offset)
+                .isPresent();
+    }
+
+    /** Without the views of nodes that were told to forget the replica. They learn of it again in a minute. */
+    private List<ClusterTopology> views(StepIo io) {
+        return io.views(context.members()).stream()
+                .map(NodeView::topology)
+                .filter(view -> view.node(step.replica()).isPresent())
+                .toList();
+    }
+
+    private boolean isOrderly() {
+        return step.mode() == FailoverMode.ORDERLY;
+    }
+
+    /** Masters that do not know yet whose replica it is give it no votes. */
+    private boolean isReady(ClusterTopology view) {
+        return !isOrderly() || view.follows(step.replica(), step.master());
+    }
+
+    private boolean isPromotedInAll(List<ClusterTopology> views) {
+        return !views.isEmpty() && views.stream().allMatch(this::isPromoted);
+    }
+
+    /** Whether the replica is a master in this view, and the old master has no slots. */
+    private boolean isPromoted(ClusterTopology view) {
+        return view.slotsOf(step.master()).isEmpty()
+                && view.node(step.replica()).filter(ClusterNode::isMaster).isPresent();
+    }
+
+    private static NodeCommand failover(FailoverMode mode) {
+        return mode.wireText().isEmpty()
+                ? NodeCommand.of("CLUSTER", "FAILOVER")
+                : NodeCommand.of("CLUSTER", "FAILOVER", mode.wireText());
+    }
+}

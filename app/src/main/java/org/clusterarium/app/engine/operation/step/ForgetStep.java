@@ -1,0 +1,84 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * {@link PlanStep.Forget}: all are told at once, and nodes that could not be told are told again, as long as the first ones are still banned from
+ * learning of the node. Then no node may know it any more.
+ */
+record ForgetStep(PlanStep.Forget step) implements Step {
+    /** Some seconds less than the ban, for the way. */
+    private static final Duration TIMEOUT =
+            Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
+
+    static NodeCommand command(NodeId node) {
+        return NodeCommand.of("CLUSTER", "FORGET", node.value());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.atEach(step.by(), "cluster|nodes", "cluster|forget");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        Set<NodeId> untold = new HashSet<>(step.by());
+        while (true) {
+            Optional<Reason> problem = forget(io, untold).or(() -> verify(io, untold));
+            if (problem.isEmpty()) {
+                return;
+            }
+            deadline.retry(problem.get());
+        }
+    }
+
+    /** Sends CLUSTER FORGET to the untold nodes, and takes those out that accept it. Returns the last refusal. */
+    private Optional<Reason> forget(StepIo io, Set<NodeId> untold) {
+        List<NodeId> nodes = step.by().stream().filter(untold::contains).toList();
+        List<NodeReply> replies =
+                io.askEach(nodes.stream().map(io.context()::addressOf).toList(), command(step.node()));
+        Optional<Reason> refusal = Optional.empty();
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).isOk() || isUnknown(replies.get(i))) {
+                untold.remove(nodes.get(i));
+            } else {
+                refusal = Optional.of(Reason.of(PlanObstacle.NODE_SAYS, nodes.get(i), Reason.said(replies.get(i))));
+            }
+        }
+        return refusal.map(reason -> Reason.of(PlanObstacle.NOT_FORGOTTEN, step.node(), reason));
+    }
+
+    private static boolean isUnknown(NodeReply reply) {
+        return reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node");
+    }
+
+    /** Adds the nodes that have learnt of the node again to the untold ones. Returns why the step is not done. */
+    private Optional<Reason> verify(StepIo io, Set<NodeId> untold) {
+        List<NodeView> views =
+                io.views(step.by().stream().map(io.context()::addressOf).toList());
+        if (views.size() < step.by().size()) {
+            return Optional.of(Reason.of(PlanObstacle.FORGET_UNCONFIRMED, step.node()));
+        }
+        List<NodeId> remembering = views.stream()
+                .filter(view -> Membership.isListed(view.topology(), step.node()))
+                .map(NodeView::observer)
+                .toList();
+        untold.addAll(remembering);
+        return remembering.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));
+    }
+}

@@ -1,0 +1,272 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.operation.MigrateCommand.Outcome;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link PlanStep.ImportKeys}: the source is scanned, and sends what was found to the owners of the slots.
+ */
+final class ImportStep implements Step {
+    /** Few enough that they fit into one piece of commands even if each goes alone. */
+    private static final int SCANNED = 500;
+
+    private static final int MAX_ATTEMPTS = 50;
+
+    private final StepContext context;
+    private final PlanStep.ImportKeys step;
+    private final boolean replaces;
+    private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
+
+    private List<NodeId> masters = List.of();
+    private BatchSize size = BatchSize.FIRST;
+    private int attempts;
+
+    /** Whether the cluster may have had keys before. */
+    private boolean mayClash;
+
+    ImportStep(StepContext context, PlanStep.ImportKeys step) {
+        this.context = context;
+        this.step = step;
+        replaces = step.replace() || context.options().move().replace();
+    }
+
+    /** Some keys of one owner, as they are sent. */
+    private record Batch(NodeId owner, List<byte[]> keys) {}
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.viewOfAll()
+                .at(step.source(), "scan", "migrate", "type", "pttl")
+                .database(step.source(), step.database());
+        if (!replaces) {
+            rights.at(step.source(), "dump");
+        }
+        String restore = isSourceClustered() ? "restore-asking" : "restore";
+        for (ClusterNode master : context.now().masters()) {
+            if (!master.slots().isEmpty()) {
+                rights.at(master.id(), "info", "select", "type", restore)
+                        .database(context.addressOf(master.id()), step.into());
+                rights.atEach(context.replicasOf(master.id()), "info");
+                if (!replaces) {
+                    rights.at(master.id(), "dump", "exists");
+                }
+            }
+        }
+    }
+
+    private boolean isSourceClustered() {
+        return context.gateway()
+                .send(step.source(), NodeCommand.of("INFO", "cluster"))
+                .exceptionally(refused -> new NodeReply.Nil())
+                .toCompletableFuture()
+                .join()
+                .text()
+                .flatMap(info -> InfoReply.parse(info).text("cluster_enabled"))
+                .filter("1"::equals)
+                .isPresent();
+    }
+
+    @Override
+    public void run(StepIo io) {
+        learnOwners(io);
+        mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
+                .allMatch(ImportStep::hasNoKeys);
+        checkOwners(io);
+        String cursor = "0";
+        do {
+            io.checkStop();
+            List<NodeReply> page = scan(io, cursor);
+            cursor = page.get(0).text().orElse("0");
+            List<byte[]> left = bring(io, page.get(1).texts(), false);
+            while (!left.isEmpty()) {
+                left = bring(io, left, true);
+            }
+            checkOwners(io);
+        } while (!cursor.equals("0"));
+    }
+
+    /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
+    private void checkOwners(StepIo io) {
+        List<NodeId> asked = masters;
+        io.progress().verifications = io.inBackground(() -> context.targets.check(asked));
+        Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
+            throw new RefusedException(loss);
+        });
+    }
+
+    private static boolean hasNoKeys(NodeReply keyspace) {
+        return keyspace.text()
+                .filter(text -> InfoReply.parse(text).keysByDatabase().isEmpty())
+                .isPresent();
+    }
+
+    private void learnOwners(StepIo io) {
+        ClusterTopology topology = MergedView.of(io.views(context.members()));
+        for (ClusterNode master : topology.masters()) {
+            master.slots().stream().forEach(slot -> owners[slot] = master.id());
+        }
+        masters = topology.owners().stream().map(ClusterNode::id).toList();
+    }
+
+    /** Returns the next cursor and the keys. */
+    private List<NodeReply> scan(StepIo io, String cursor) {
+        while (true) {
+            io.awaitThrottle();
+            int count = Math.min(SCANNED, context.throttle().maxKeys());
+            NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
+            NodeReply page =
+                    io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
+            if (page.items().size() == 2) {
+                return page.items();
+            }
+            retry(io, Reason.of(PlanObstacle.SOURCE_LISTS_NOTHING, Reason.said(page)));
+        }
+    }
+
+    /**
+     * Sends keys, and returns those that must be tried again. Keys that the cluster has with the same value are left out: an earlier import may have brought them.
+     *
+     * @param isRepeated whether they may have arrived a moment ago
+     */
+    private List<byte[]> bring(StepIo io, List<byte[]> keys, boolean isRepeated) {
+        context.throttle().sent(keys.size(), System.nanoTime());
+        if (!mayClash || replaces) {
+            return migrate(io, keys, replaces);
+        }
+        KeyClashes clashes = findClashes(io, keys);
+        List<byte[]> unsent = migrate(io, clashes.missing(), false);
+        if (!step.copy()) {
+            // the source keeps no key that the cluster has
+            long moved = io.progress().movedKeys;
+            unsent.addAll(migrate(io, clashes.same(), true));
+            io.progress().movedKeys = moved;
+        }
+        if (isRepeated) {
+            io.progress().movedKeys += clashes.same().size();
+        } else {
+            io.progress().foundKeys += clashes.same().size();
+        }
+        return unsent;
+    }
+
+    private KeyClashes findClashes(StepIo io, List<byte[]> keys) {
+        KeyClashes.Finder finder = new KeyClashes.Finder(io, step, key -> context.addressOf(ownerOf(key)));
+        while (true) {
+            KeyClashes clashes = finder.among(keys);
+            if (clashes.trouble().isEmpty()) {
+                return clashes;
+            }
+            NodeReply trouble = clashes.trouble().get();
+            if (trouble.answered() && !isTransient(trouble)) {
+                throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.said(trouble));
+            }
+            retry(io, Reason.said(trouble));
+            learnOwners(io);
+        }
+    }
+
+    /** Sends MIGRATE to the source. Returns the keys that must be tried again, after a pause if there are any. */
+    private List<byte[]> migrate(StepIo io, List<byte[]> keys, boolean replace) {
+        List<byte[]> unsent = new ArrayList<>();
+        if (keys.isEmpty()) {
+            return unsent;
+        }
+        List<Batch> batches = batches(keys);
+        List<NodeReply> replies = io.askIn(
+                step.database(),
+                step.source(),
+                batches.stream().map(batch -> command(batch, replace)).toList());
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).isOk()) {
+                io.progress().movedKeys += batches.get(i).keys().size();
+            } else {
+                unsent.addAll(batches.get(i).keys());
+            }
+        }
+        StepIo.refusal(replies.reversed()).ifPresentOrElse(trouble -> recover(io, trouble), () -> attempts = 0);
+        return unsent;
+    }
+
+    private NodeCommand command(Batch batch, boolean replace) {
+        List<String> options = Stream.concat(
+                        step.copy() ? Stream.of("COPY") : Stream.empty(),
+                        replace ? Stream.of("REPLACE") : Stream.empty())
+                .toList();
+        return context.routes()
+                .migrateTo(batch.owner(), step.source())
+                .of(batch.keys(), step.into(), size.timeoutMillis(), options);
+    }
+
+    /** Prepares the next attempt after an error of MIGRATE. Throws {@link RefusedException} if that would not help. */
+    private void recover(StepIo io, NodeReply trouble) {
+        Outcome outcome = Outcome.of(trouble);
+        if (outcome != Outcome.KEY_EXISTS && !isTransient(trouble)) {
+            throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.said(trouble));
+        }
+        // clients write to the cluster meanwhile, or some of the keys have arrived
+        mayClash = true;
+        size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
+        retry(io, Reason.said(trouble));
+        if (outcome != Outcome.KEY_EXISTS) {
+            learnOwners(io);
+        }
+    }
+
+    private NodeId ownerOf(byte[] key) {
+        NodeId owner = owners[HashSlot.of(key)];
+        if (owner == null) {
+            throw new RefusedException(PlanObstacle.NO_OWNER, SlotSet.ofSlots(List.of(HashSlot.of(key))));
+        }
+        return owner;
+    }
+
+    private List<Batch> batches(List<byte[]> keys) {
+        Map<NodeId, Batch> open = new TreeMap<>();
+        List<Batch> batches = new ArrayList<>();
+        for (byte[] key : keys) {
+            NodeId owner = ownerOf(key);
+            Batch batch = open.computeIfAbsent(owner, id -> new Batch(id, new ArrayList<>()));
+            batch.keys().add(key);
+            if (batch.keys().size() >= size.keys()) {
+                batches.add(batch);
+                open.remove(owner);
+            }
+        }
+        batches.addAll(open.values());
+        return batches;
+    }
+
+    /** The owner has changed, or is busy, or the answer came late: then the same keys are sent again. */
+    private static boolean isTransient(NodeReply trouble) {
+        return Outcome.of(trouble) == Outcome.TRY_AGAIN
+                || List.of("MOVED", "ASK", "IOERR").contains(MigrateCommand.errorCode(trouble));
+    }
+
+    private void retry(StepIo io, Reason reason) {
+        if (++attempts == MAX_ATTEMPTS) {
+            throw new RefusedException(reason);
+        }
+        io.sleep(StepIo.POLL_INTERVAL);
+    }
+}

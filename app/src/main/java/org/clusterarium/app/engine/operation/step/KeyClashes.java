@@ -1,0 +1,115 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Which keys of an import the cluster has already, and whether they are the same there.
+ *
+ * @param missing keys that the cluster does not have
+ * @param same keys that it has with the same value
+ * @param trouble the reply of a server that could not be asked; then the lists mean nothing
+ */
+record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> trouble) {
+    /** Values are compared here, and some are large. */
+    private static final int COMPARED_TOGETHER = 50;
+
+    /** In this order, because DUMP counts as a use. */
+    private static final List<String> AGE_AND_VALUE = List.of("OBJECT IDLETIME", "DUMP");
+
+    /** Asks the source and the cluster about the keys of one import. */
+    record Finder(StepIo io, PlanStep.ImportKeys step, Function<byte[], NodeAddress> ownerOf) {
+        /** Throws {@link RefusedException} if the cluster has one of the keys with another value. */
+        KeyClashes among(List<byte[]> keys) {
+            KeyClashes found = new KeyClashes(new ArrayList<>(), new ArrayList<>(), Optional.empty());
+            List<byte[]> both = new ArrayList<>();
+            List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
+            for (int i = 0; i < keys.size(); i++) {
+                if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
+                    return new KeyClashes(
+                            List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
+                }
+                (number.value() == 0 ? found.missing() : both).add(keys.get(i));
+            }
+            for (int from = 0; from < both.size(); from += COMPARED_TOGETHER) {
+                Optional<NodeReply> trouble =
+                        compare(both.subList(from, Math.min(both.size(), from + COMPARED_TOGETHER)), found);
+                if (trouble.isPresent()) {
+                    return new KeyClashes(List.of(), List.of(), trouble);
+                }
+            }
+            return found;
+        }
+
+        /** Adds the keys to what was found. Returns the reply of a server that did not tell a value. */
+        private Optional<NodeReply> compare(List<byte[]> keys, KeyClashes found) {
+            CompletableFuture<List<NodeReply>> asked =
+                    io.sendIn(step.database(), step.source(), commands(keys, AGE_AND_VALUE));
+            List<List<NodeReply>> atOwners = askOwners(keys, AGE_AND_VALUE);
+            List<NodeReply> atSource = io.await(asked);
+            for (int i = 0; i < keys.size(); i++) {
+                NodeReply value = atSource.get(2 * i + 1);
+                NodeReply other = atOwners.get(i).get(1);
+                if (isTrouble(value) || isTrouble(other)) {
+                    return Optional.of(isTrouble(value) ? value : other);
+                } else if (other instanceof NodeReply.Nil) {
+                    found.missing().add(keys.get(i));
+                } else if (SameCopies.areSame(value, other)) {
+                    found.same().add(keys.get(i));
+                } else if (!(value instanceof NodeReply.Nil)) {
+                    Reason ages = ages(atOwners.get(i).getFirst(), atSource.get(2 * i));
+                    throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** Asks several things about each key where the cluster keeps it, all owners at once. The replies have the order of the keys. */
+        private List<List<NodeReply>> askOwners(List<byte[]> keys, List<String> questions) {
+            Map<NodeAddress, List<byte[]>> byOwner =
+                    keys.stream().collect(Collectors.groupingBy(ownerOf, LinkedHashMap::new, Collectors.toList()));
+            Map<NodeAddress, CompletableFuture<List<NodeReply>>> asked = new LinkedHashMap<>();
+            byOwner.forEach((owner, own) -> asked.put(owner, io.sendIn(step.into(), owner, commands(own, questions))));
+            Map<NodeAddress, Iterator<NodeReply>> replies = new HashMap<>();
+            asked.forEach((owner, stage) -> replies.put(owner, io.await(stage).iterator()));
+            return keys.stream()
+                    .map(key -> Objects.requireNonNull(replies.get(ownerOf.apply(key))))
+                    .map(ofOwner ->
+                            questions.stream().map(question -> ofOwner.next()).toList())
+                    .toList();
+        }
+    }
+
+    private static List<NodeCommand> commands(List<byte[]> keys, List<String> questions) {
+        return keys.stream()
+                .flatMap(key -> questions.stream().map(question -> NodeCommand.ofKey(question, key)))
+                .toList();
+    }
+
+    private static boolean isTrouble(NodeReply reply) {
+        return !(reply instanceof NodeReply.Text) && !(reply instanceof NodeReply.Nil);
+    }
+
+    private static Reason ages(NodeReply there, NodeReply atSource) {
+        return there instanceof NodeReply.Int one && atSource instanceof NodeReply.Int other
+                ? Reason.of(PlanObstacle.LAST_USED, one.value(), other.value())
+                : Reason.of(PlanObstacle.NEWER_UNKNOWN);
+    }
+}

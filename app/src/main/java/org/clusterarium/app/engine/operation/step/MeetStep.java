@@ -1,0 +1,96 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.parse.ClusterInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * {@link PlanStep.Meet}. A handshake that is not over within the node timeout is forgotten ({@code cluster.c}, clusterCron), without a word to the node that
+ * asked for it: so it is asked for until the node knows the other.
+ */
+record MeetStep(PlanStep.Meet step) implements Step {
+    private static final Duration MEET_INTERVAL = Duration.ofSeconds(1);
+
+    /** The bus port is named only where it is not the usual one: servers before 4.0 know no third argument. */
+    static NodeCommand command(NodeAddress other) {
+        String port = Integer.toString(other.port());
+        boolean isUsual = other.busPort() == 0 || other.busPort() == other.port() + NodeAddress.BUS_PORT_OFFSET;
+        return isUsual
+                ? NodeCommand.of("CLUSTER", "MEET", other.host(), port)
+                : NodeCommand.of("CLUSTER", "MEET", other.host(), port, Integer.toString(other.busPort()));
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|meet").at(step.other(), "cluster|nodes");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        ClusterTopology own = io.view(step.node());
+        if (Membership.areRivals(own, io.view(step.other()))) {
+            throw new RefusedException(PlanObstacle.TWO_CLUSTERS, step.node(), step.other());
+        }
+        noteFresh(io);
+        DataFile file = new DataFile(io, step.node());
+        if (own.nodes().size() == 1) {
+            file.beginRenewal(true);
+        }
+        meetUntilLinked(io);
+        file.awaitWritten();
+    }
+
+    /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
+    private void noteFresh(StepIo io) {
+        NodeReply state = io.ask(step.node(), AgreementStep.STATE);
+        if (state.text()
+                .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
+                .isPresent()) {
+            io.context().fresh.add(step.node());
+        }
+    }
+
+    private void meetUntilLinked(StepIo io) {
+        Deadline deadline = io.deadline(AgreementStep.TIMEOUT);
+        meet(io);
+        Deadline nextMeet = io.deadline(MEET_INTERVAL);
+        for (Optional<Membership.Lack> lack = lack(io); lack.isPresent(); lack = lack(io)) {
+            long seconds = io.elapsed().toSeconds();
+            Reason gap = Agreement.reason(new Membership.Gap(step.node(), lack.get(), List.of(step.other())));
+            io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.inTime(gap, seconds));
+            boolean isForgotten = lack.get() == Membership.Lack.UNLISTED && nextMeet.isOver();
+            deadline.retry(Reason.of(PlanObstacle.NOT_MET, step.node(), step.other()));
+            if (isForgotten) {
+                meet(io);
+                nextMeet.restart();
+            }
+        }
+        io.progress().awaited = Optional.empty();
+    }
+
+    private void meet(StepIo io) {
+        NodeCommand command = command(io.context().addressOf(step.other()));
+        NodeReply reply = io.ask(step.node(), command);
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply));
+        }
+    }
+
+    /** Both must list each other and be linked: the bus port of one of them may be closed to the other, or one may refuse the other for a minute. */
+    private Optional<Membership.Lack> lack(StepIo io) {
+        List<NodeAddress> both =
+                List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
+        return Membership.of(io.views(both)).between(step.node(), step.other());
+    }
+}

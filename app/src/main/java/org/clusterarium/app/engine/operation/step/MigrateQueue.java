@@ -1,0 +1,249 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.clusterarium.app.engine.operation.NodeRoutes;
+import org.clusterarium.app.engine.operation.Throttle;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.operation.SlotMigration.Request;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * The keys that leave one source, of all steps that move slots away from it. While the source carries a MIGRATE out it serves no client, so each has as
+ * many keys as are moved unnoticed, and they leave in turn ({@link org.clusterarium.model.deployment.ClusterGateway#sendInTurn}), a few as one
+ * batch, with the next batch waiting here, so that the source need never wait for us. A target that hangs keeps the source waiting only once: what
+ * else there is for it goes back to its mover. Belongs to the thread of the runner.
+ */
+final class MigrateQueue {
+    /** MIGRATE commands that leave together. */
+    static final int MAX_IN_BATCH = 64;
+
+    /** Batches that are given away at once: one is at the source, and the other waits for its end. */
+    private static final int MAX_BATCHES = 2;
+
+    private final ClusterGateway gateway;
+    private final NodeRoutes routes;
+    private final Throttle throttle;
+    private final Executor inbox;
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private BatchSize size = BatchSize.FIRST;
+    private int batches;
+    /** Ends with the last batch that was given away; whether all of it was carried out. */
+    private CompletionStage<Boolean> before = CompletableFuture.completedStage(true);
+
+    private boolean isTimed;
+    /** Targets that gave no answer in time, and no sign of life since. */
+    private final Set<NodeId> silent = new TreeSet<>();
+
+    private record Waiting(Request request, NodeId target, Consumer<NodeReply> heard) {}
+
+    MigrateQueue(ClusterGateway gateway, NodeRoutes routes, Throttle throttle, Executor inbox) {
+        this.gateway = gateway;
+        this.routes = routes;
+        this.throttle = throttle;
+        this.inbox = inbox;
+    }
+
+    /** The size of the next MIGRATE. */
+    BatchSize size() {
+        int keys = Math.min(size.keys(), throttle.maxKeys());
+        return new BatchSize(size.limits(), keys, size.timeoutMillis());
+    }
+
+    /** @param heard is told the answer by the runner's thread */
+    void add(Request request, NodeId target, Consumer<NodeReply> heard) {
+        waiting.add(new Waiting(request, target, heard));
+    }
+
+    /** What a target has answered to a request that carries no keys. */
+    void heard(NodeId target, NodeReply answer) {
+        if (MigrateCommand.isTimeout(answer)) {
+            silent.add(target);
+        } else if (answer.answered()) {
+            silent.remove(target);
+        }
+    }
+
+    /** Sends what may be sent now. */
+    void send() {
+        withhold();
+        while (batches < MAX_BATCHES && !waiting.isEmpty()) {
+            long now = System.nanoTime();
+            long pause = throttle.waitNanos(now);
+            if (pause > 0) {
+                wakeAfter(pause);
+                return;
+            }
+            List<Waiting> batch = batch(waiting, throttle.maxKeys());
+            throttle.sent(keys(batch), now);
+            send(batch);
+        }
+    }
+
+    /** As many keys as the pace permits, but at least one MIGRATE. */
+    private static List<Waiting> batch(Queue<Waiting> waiting, int maxKeys) {
+        List<Waiting> batch = new ArrayList<>();
+        int keys = 0;
+        for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
+            keys += next.request().keys().size();
+            boolean fits = batch.isEmpty()
+                    || keys <= maxKeys && batch.size() < MAX_IN_BATCH && isSameWay(batch.getFirst(), next);
+            if (!fits) {
+                break;
+            }
+            batch.add(waiting.remove());
+        }
+        return batch;
+    }
+
+    private static boolean isSameWay(Waiting first, Waiting next) {
+        boolean isRelay = first.request().isRelay();
+        return isRelay == next.request().isRelay()
+                && (!isRelay || first.target().equals(next.target()));
+    }
+
+    private void send(List<Waiting> batch) {
+        batches++;
+        List<Request> requests = batch.stream().map(Waiting::request).toList();
+        before = before.thenCompose(isWell -> {
+            if (!isWell) {
+                return notCarriedOut(batch);
+            }
+            return requests.getFirst().isRelay() ? relay(batch, requests) : migrate(batch, requests);
+        });
+    }
+
+    private CompletionStage<Boolean> migrate(List<Waiting> batch, List<Request> requests) {
+        long began = System.nanoTime();
+        NodeAddress source = routes.addressOf(requests.getFirst().node());
+        return replies(
+                        requests,
+                        gateway.sendInTurn(
+                                source, requests.stream().map(Request::commands).toList()))
+                .thenApply(answers -> {
+                    long took = System.nanoTime() - began;
+                    boolean isWell =
+                            answers.size() == batch.size() && answers.stream().allMatch(NodeReply::isOk);
+                    inbox.execute(() -> {
+                        size = next(batch, answers, isWell, took);
+                        arrived(batch, answers);
+                    });
+                    return isWell;
+                });
+    }
+
+    /** Slots after one without a reply are not begun, and have none either. */
+    private CompletionStage<Boolean> relay(List<Waiting> batch, List<Request> requests) {
+        NodeId target = batch.getFirst().target();
+        List<SlotRelay.Load> loads = requests.stream()
+                .map(one -> new SlotRelay.Load(one.slot(), one.keys()))
+                .toList();
+        return gateway.relay(new SlotRelay(
+                        routes.addressOf(requests.getFirst().node()), routes.addressOf(target), target, loads))
+                .exceptionally(refused -> refused(requests, refused))
+                .thenApply(answers -> {
+                    inbox.execute(() -> arrived(batch, answers));
+                    return answers.size() == batch.size();
+                });
+    }
+
+    /** One reply for each request that was sent, from the replies to all their commands. Never fails. */
+    static CompletionStage<List<NodeReply>> replies(List<Request> requests, CompletionStage<List<NodeReply>> sent) {
+        return sent.thenApply(all -> {
+                    List<NodeReply> replies = new ArrayList<>(requests.size());
+                    int from = 0;
+                    for (int i = 0; i < requests.size() && from < all.size(); i++) {
+                        int size = requests.get(i).commands().size();
+                        replies.add(reply(requests.get(i), all.subList(from, from + size)));
+                        from += size;
+                    }
+                    return replies;
+                })
+                .exceptionally(refused -> refused(requests, refused));
+    }
+
+    /** If a command before the decisive one has failed, its error is the reply. */
+    private static NodeReply reply(Request request, List<NodeReply> replies) {
+        for (NodeReply earlier : replies.subList(0, request.decisive())) {
+            if (!(earlier instanceof NodeReply.Text)) {
+                return ClusterGateway.unchosen(request.commands().get(request.decisive()), earlier);
+            }
+        }
+        return replies.get(request.decisive());
+    }
+
+    private static List<NodeReply> refused(List<Request> requests, Throwable refused) {
+        return Collections.nCopies(requests.size(), new NodeReply.Error(Failures.message(refused)));
+    }
+
+    /** The one before met trouble, which the runner shall hear of first. */
+    private CompletionStage<Boolean> notCarriedOut(List<Waiting> batch) {
+        inbox.execute(() -> arrived(batch, List.of()));
+        return CompletableFuture.completedStage(true);
+    }
+
+    private BatchSize next(List<Waiting> batch, List<NodeReply> answers, boolean isWell, long tookNanos) {
+        if (answers.stream()
+                .anyMatch(answer -> MigrateCommand.Outcome.of(answer) == MigrateCommand.Outcome.TIMED_OUT)) {
+            return size.afterTimeout();
+        }
+        return isWell
+                ? size.after(keys(batch) / batch.size(), TimeUnit.NANOSECONDS.toMicros(tookNanos / batch.size()))
+                : size;
+    }
+
+    private void arrived(List<Waiting> batch, List<NodeReply> answers) {
+        batches--;
+        for (int i = batch.size() - 1; i >= answers.size(); i--) {
+            waiting.addFirst(batch.get(i));
+        }
+        for (int i = 0; i < answers.size(); i++) {
+            if (MigrateCommand.isTimeout(answers.get(i))) {
+                silent.add(batch.get(i).target());
+            }
+            batch.get(i).heard().accept(answers.get(i));
+        }
+        withhold();
+    }
+
+    private void withhold() {
+        if (silent.isEmpty()) {
+            return;
+        }
+        List<Waiting> withheld =
+                waiting.stream().filter(one -> silent.contains(one.target())).toList();
+        waiting.removeAll(withheld);
+        if (!withheld.isEmpty()) {
+            inbox.execute(() -> withheld.forEach(one -> one.heard().accept(MigrateCommand.WITHHELD)));
+        }
+    }
+
+    private static int keys(List<Waiting> batch) {
+        return batch.stream().mapToInt(one -> one.request().keys().size()).sum();
+    }
+
+    private void wakeAfter(long pauseNanos) {
+        if (!isTimed) {
+            isTimed = true;
+            CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS)
+                    .execute(() -> inbox.execute(() -> isTimed = false));
+        }
+    }
+}

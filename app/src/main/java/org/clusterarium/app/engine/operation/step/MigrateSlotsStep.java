@@ -1,0 +1,259 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.KeyWeights;
+import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
+import org.clusterarium.app.engine.operation.NodeRoutes;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.SlotCommands;
+import org.clusterarium.app.engine.operation.SlotKeys;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OwnerEpochs;
+import org.clusterarium.model.operation.SlotMigration;
+import org.clusterarium.model.operation.SlotMigrationPipeline;
+import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
+import org.clusterarium.model.operation.SlotSituation;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * {@link PlanStep.MoveSlots} by SETSLOT and MIGRATE. It asks both ends where the slots stand, and checks that the move harms no key. Then it sends the
+ * commands that {@link SlotMigration} makes.
+ */
+final class MigrateSlotsStep implements Step {
+    private static final Duration BUS_PAUSE = Duration.ofMillis(50);
+    private static final int BUS_POLLS = 200;
+
+    /** How many keys are measured before the first one moves; a big one beyond them takes a few timeouts. */
+    private static final long MAX_WEIGHED = 200_000;
+
+    private final StepContext context;
+    private final SlotMove move;
+    private final ServerCapabilities capabilities;
+    private final RunnerOptions options;
+    private final SlotKeys counter;
+    private final Map<Integer, SlotSituation> situations = new HashMap<>();
+
+    MigrateSlotsStep(StepContext context, SlotMove move) {
+        this.context = context;
+        this.move = move;
+        capabilities = context.capabilities();
+        options = context.options();
+        counter = new SlotKeys(context.gateway(), capabilities.databases());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(move.source(), "cluster|nodes", "cluster|setslot", "cluster|getkeysinslot", "migrate")
+                .allDatabases(move.source());
+        rights.at(move.target(), "cluster|nodes", "cluster|setslot", "cluster|countkeysinslot")
+                .takesKeys(move.target());
+        boolean isOpen = Stream.of(move.source(), move.target())
+                .flatMap(end -> context.now().node(end).stream())
+                .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
+        if (isOpen && !options.move().replace() && !options.move().ownCopies()) {
+            // another process began with it, and may have left copies: those that are the same are sent again
+            rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        for (int polls = 1; !readSituations(io); polls++) {
+            if (polls == BUS_POLLS) {
+                throw new RefusedException(PlanObstacle.BUS_IS_DEAF, move.target(), move.source());
+            }
+            io.sleep(BUS_PAUSE);
+        }
+        int openSlots = openSlots(io);
+        MoveOptions how = withBigKeys(io);
+        requireEmptyTarget(io, how);
+        SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, how), openSlots);
+        io.drive(new PipelineDriver(io, move, pipeline));
+        requireComplete(pipeline);
+    }
+
+    /** Asks both ends where the slots stand. Returns false while the target has not heard the epoch of the source. */
+    private boolean readSituations(StepIo io) {
+        List<NodeReply> views = io.askEach(List.of(source(), target()), ServerQuery.VIEW);
+        ClusterTopology fromSource = topology(views.get(0), move.source());
+        ClusterTopology fromTarget = topology(views.get(1), move.target());
+        ClusterNode source = StepIo.itself(fromSource, move.source());
+        ClusterNode target = StepIo.itself(fromTarget, move.target());
+        // A master whose last slot has left may follow the new owner.
+        // One that was replaced has its slots with a third node.
+        boolean isReplaced = !source.isMaster()
+                && !move.slots()
+                        .and(fromTarget.assignedSlots().minus(target.slots()))
+                        .isEmpty();
+        if (!target.isMaster() || isReplaced) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+        } else if (source.isMaster() && !OwnerEpochs.canWin(source, target, fromTarget)) {
+            return false;
+        }
+        move.slots().stream()
+                .forEach(slot -> situations.put(
+                        slot, SlotSituation.of(slot, source, target, thirdOwner(slot, fromSource, fromTarget))));
+        io.ask(move.target(), lostOwners(target, fromTarget, fromSource));
+        return true;
+    }
+
+    private NodeAddress source() {
+        return context.addressOf(move.source());
+    }
+
+    private NodeAddress target() {
+        return context.addressOf(move.target());
+    }
+
+    private static ClusterTopology topology(NodeReply reply, NodeId node) {
+        PlanObstacle otherwise = reply.answered() ? PlanObstacle.HIDES_ITS_VIEW : PlanObstacle.GIVES_NO_ANSWER;
+        return reply.text()
+                .map(ClusterNodesParser::parse)
+                .orElseThrow(() -> new RefusedException(otherwise, node, Reason.said(reply)));
+    }
+
+    private Optional<NodeId> thirdOwner(int slot, ClusterTopology fromSource, ClusterTopology fromTarget) {
+        for (ClusterTopology view : List.of(fromSource, fromTarget)) {
+            for (ClusterNode node : view.nodes()) {
+                if (node.slots().contains(slot)
+                        && !node.id().equals(move.source())
+                        && !node.id().equals(move.target())) {
+                    return Optional.of(node.id());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Tells the target who owns slots that it imports, which it does not hear by the bus ({@code cluster.c}, clusterUpdateSlotsConfigWith). After a failover
+     * of the source it thinks that they have no owner, and serves no slot at all.
+     */
+    private static List<NodeCommand> lostOwners(
+            ClusterNode target, ClusterTopology fromTarget, ClusterTopology fromSource) {
+        SlotSet importing = SlotSet.ofSlots(target.openSlots().stream()
+                .filter(open -> open.direction() == OpenSlot.Direction.IMPORTING)
+                .map(OpenSlot::slot)
+                .toList());
+        List<NodeCommand> commands = new ArrayList<>();
+        for (ClusterNode owner : fromSource.masters()) {
+            SlotSet unknown = owner.slots()
+                    .and(importing)
+                    .minus(fromTarget.slotsOf(owner.id()))
+                    .minus(target.slots());
+            if (!unknown.isEmpty() && !owner.id().equals(target.id())) {
+                commands.addAll(
+                        SlotCommands.setSlots(unknown, "NODE", owner.id().value()));
+            }
+        }
+        return commands;
+    }
+
+    /** How many slots may be open at a time. At a slow pace no more are open than can soon be closed. */
+    private int openSlots(StepIo io) {
+        OperationPace pace = context.throttle().pace();
+        return pace.isLimited()
+                ? pace.openSlots(io.await(counter.at(source(), move.slots())).values(), options.openSlots())
+                : capabilities.openSlots(move, options.openSlots());
+    }
+
+    /** Finds big keys while those of the step before still travel. */
+    private MoveOptions withBigKeys(StepIo io) {
+        // a slot is relayed in one piece, which a slow pace does not permit
+        boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
+        MoveOptions how = options.move()
+                .withDatabases(capabilities.databases())
+                .withRelay(
+                        isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
+        if (!capabilities.mayHoldBigKeys(move.source())) {
+            return how;
+        }
+        KeyWeights.Weights weights = io.await(new KeyWeights(context.gateway(), how.databases(), ScanPace.FREE)
+                .at(source(), move.slots(), MAX_WEIGHED));
+        weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
+                .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
+                .ifPresent(key -> {
+                    throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(move.source()));
+                });
+        return how.withBigKeys(weights.bigKeys());
+    }
+
+    /**
+     * Refuses keys that the target has of untouched slots: MIGRATE would stop at some of them (BUSYKEY), and the others would come to life with the slot.
+     * What appears there later can only come from the move. If the target does not count them for us, MIGRATE will tell.
+     */
+    private void requireEmptyTarget(StepIo io, MoveOptions how) {
+        Map<Integer, Long> found =
+                io.await(counter.at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH)));
+        if (!found.isEmpty()) {
+            throw new RefusedException(
+                    PlanObstacle.KEYS_IN_THE_WAY,
+                    target().hostAndPort(),
+                    found.values().stream().mapToLong(Long::longValue).sum(),
+                    SlotSet.ofSlots(found.keySet()).toString(),
+                    PlanObstacle.oneIs(io.await(
+                            counter.one(target(), found.keySet().iterator().next()))));
+        }
+    }
+
+    /** Copies that another process has left in open slots are overwritten only if they are the same. */
+    private MoveOptions withOwnCopies(StepIo io, MoveOptions how) {
+        SlotSet open = slots(SlotSituation.OPEN).plus(slots(SlotSituation.COPYING));
+        return how.replace() || how.ownCopies() || open.isEmpty()
+                ? how
+                : how.withOwnCopies(new SameCopies(io, source(), target()).in(open));
+    }
+
+    private SlotSet slots(SlotSituation situation) {
+        return SlotSet.ofSlots(move.slots().stream()
+                .filter(slot -> situations.get(slot) == situation)
+                .boxed()
+                .toList());
+    }
+
+    private SlotMigrationPipeline pipeline(MoveOptions how, int openSlots) {
+        NodeRoutes routes = context.routes();
+        SlotMigration.Nodes nodes = new SlotMigration.Nodes(
+                move.source(),
+                move.target(),
+                routes.others(move.source(), move.target()),
+                routes.migrateTo(move.target(), source()));
+        return new SlotMigrationPipeline(
+                move.slots(), nodes, slot -> situations.getOrDefault(slot, SlotSituation.ELSEWHERE), how, openSlots);
+    }
+
+    private static void requireComplete(SlotMigrationPipeline ended) {
+        Map<Integer, Reason> failures = ended.failures();
+        if (ended.isComplete()) {
+            return;
+        }
+        throw failures.isEmpty()
+                ? new StepIo.Stopped()
+                : new RefusedException(
+                        PlanObstacle.SLOTS_FAILED,
+                        SlotSet.ofSlots(failures.keySet()).toString(),
+                        failures.values().stream().distinct().toList());
+    }
+}

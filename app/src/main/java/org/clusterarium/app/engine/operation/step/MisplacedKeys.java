@@ -1,0 +1,186 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.SlotCommands;
+import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.LeavingKeys;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * The keys that lie on a node which does not own their slots, batch by batch. Meanwhile the slots are marked there as importing from the owner, because the
+ * node otherwise refuses every command on the keys.
+ */
+final class MisplacedKeys {
+    /** Without progress: word of a new owner may have to come to the node first. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final StepIo io;
+    private final NodeId node;
+    private final NodeId owner;
+    private final SlotSet slots;
+    private final Deque<SlotPlace> left;
+    private final Deadline deadline;
+    private final LeavingKeys leaving = new LeavingKeys();
+
+    /** Keys of the slot under way that stay on the node. */
+    private final Set<ByteBuffer> staying = new HashSet<>();
+
+    private long stayed;
+    private List<byte[]> listed = List.of();
+
+    /** What the node and the owner answer to DUMP of one key. */
+    record Values(byte[] key, NodeReply atNode, NodeReply atOwner) {
+        boolean areSame() {
+            return SameCopies.areSame(atNode, atOwner);
+        }
+    }
+
+    MisplacedKeys(StepIo io, NodeId node, NodeId owner, SlotSet slots) {
+        this.io = io;
+        this.node = node;
+        this.owner = owner;
+        this.slots = slots;
+        left = new ArrayDeque<>(SlotPlace.in(slots, io.context().capabilities().databases()));
+        deadline = io.deadline(TIMEOUT);
+    }
+
+    /** Marks the slots as importing. The node and the owner may just have met, so it tries again while the node does not know the owner. */
+    void open() {
+        for (Optional<NodeReply> refusal = mark(); refusal.isPresent(); refusal = mark()) {
+            String error = refusal.get().complaint();
+            if (!error.contains("know") || !error.contains(owner.value())) {
+                throw new RefusedException(notMarked(refusal.get()));
+            }
+            deadline.retry(notMarked(refusal.get()));
+        }
+        deadline.restart();
+        io.checkStop();
+    }
+
+    /**
+     * A node that imports a slot does not hear by the bus who owns it (clusterUpdateSlotsConfigWith), and without an owner it does not let its
+     * keys go. So it is first told the owner.
+     */
+    private Optional<NodeReply> mark() {
+        ClusterTopology view = io.view(node);
+        SlotSet own = StepIo.itself(view, node).slots().and(slots);
+        if (!own.isEmpty()) {
+            throw new RefusedException(PlanObstacle.OWNS_AGAIN, node, own.toString());
+        }
+        return setSlots(slots.minus(view.slotsOf(owner)), "NODE", owner.value())
+                .or(() -> setSlots(slots, "IMPORTING", owner.value()));
+    }
+
+    /** Takes the marks away. After a failure or a stop they stay, so that a repair finds the keys. */
+    void close() {
+        setSlots(slots, "STABLE").ifPresent(refusal -> {
+            throw new RefusedException(notMarked(refusal));
+        });
+    }
+
+    private Optional<NodeReply> setSlots(SlotSet which, String... state) {
+        return StepIo.refusal(io.ask(node, SlotCommands.setSlots(which, state)));
+    }
+
+    private Reason notMarked(NodeReply refusal) {
+        return Reason.of(PlanObstacle.MARKS_NOT, node, Reason.said(refusal));
+    }
+
+    /** Lists at most so many keys of one slot and database, without those that stay. Empty when all slots are done. */
+    List<byte[]> next(int maxKeys) {
+        while (!left.isEmpty()) {
+            io.awaitThrottle();
+            NodeReply reply =
+                    ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
+            if (!(reply instanceof NodeReply.Array)) {
+                throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.said(reply));
+            }
+            listed = reply.texts().stream()
+                    .filter(key -> !staying.contains(ByteBuffer.wrap(key)))
+                    .toList();
+            if (listed.isEmpty()) {
+                nextSlot();
+            } else if (leaving.stay()) {
+                throw new RefusedException(PlanObstacle.NOT_CHANGED, node);
+            } else {
+                return listed;
+            }
+        }
+        return List.of();
+    }
+
+    private void nextSlot() {
+        left.remove();
+        staying.clear();
+        deadline.restart();
+        if (!left.isEmpty()) {
+            io.checkStop();
+        }
+    }
+
+    /** The database of the keys that were listed last. */
+    int database() {
+        return left.element().database();
+    }
+
+    /** Sends commands to the node, in the database of the keys that were listed last. */
+    List<NodeReply> ask(List<NodeCommand> commands) {
+        return io.askIn(database(), io.context().addressOf(node), commands);
+    }
+
+    /** Asks the node and the owner for the values of keys. */
+    List<Values> dump(List<byte[]> keys) {
+        List<NodeCommand> dumps =
+                keys.stream().map(key -> NodeCommand.ofKey("DUMP", key)).toList();
+        List<NodeReply> atNode = ask(
+                dumps.stream().flatMap(dump -> Stream.of(StepIo.ASKING, dump)).toList());
+        List<NodeReply> atOwner = io.askIn(database(), io.context().addressOf(owner), dumps);
+        return IntStream.range(0, keys.size())
+                .mapToObj(i -> new Values(keys.get(i), atNode.get(2 * i + 1), atOwner.get(i)))
+                .toList();
+    }
+
+    /** Leaves a key where it is. A repair names such keys itself. In a roll-back, a client may have written the key anew before the old one was back. */
+    void keep(byte[] key) {
+        stayed += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
+        if (io.context().plan().kind() == PlanKind.UNDO) {
+            io.progress().verifications =
+                    List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, stayed, node, owner));
+        }
+    }
+
+    /** Notes that the node has accepted a command for the listed keys. The timeout begins anew. */
+    void noteProgress() {
+        io.clearComplaint();
+        leaving.confirmed(listed);
+        deadline.restart();
+    }
+
+    /** Waits before the keys are listed again. Throws {@link RefusedException} if there was no progress for too long. */
+    void retry(Reason cause) {
+        deadline.retry(keysStay(cause));
+    }
+
+    /** Says that the keys of the slot under way stay on the node. */
+    Reason keysStay(Reason cause) {
+        return Reason.of(PlanObstacle.KEYS_STAY, Integer.toString(left.element().slot()), cause);
+    }
+}

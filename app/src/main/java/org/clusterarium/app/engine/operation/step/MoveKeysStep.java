@@ -1,0 +1,92 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+
+/** {@link PlanStep.MoveKeys}. A key that the owner has as well goes only if it is the same there. */
+final class MoveKeysStep implements Step {
+    private final PlanStep.MoveKeys step;
+    private BatchSize size = BatchSize.FIRST;
+
+    MoveKeysStep(PlanStep.MoveKeys step) {
+        this.step = step;
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // keys that both have are compared, which turns out when the slots are marked already
+        rights.at(
+                        step.source(),
+                        "cluster|nodes",
+                        "cluster|setslot",
+                        "cluster|getkeysinslot",
+                        "migrate",
+                        "asking",
+                        "dump")
+                .allDatabases(step.source());
+        rights.at(step.owner(), "dump").takesKeys(step.owner());
+    }
+
+    @Override
+    public void run(StepIo io) {
+        MisplacedKeys strays = new MisplacedKeys(io, step.source(), step.owner(), step.slots());
+        strays.open();
+        for (List<byte[]> keys = next(io, strays); !keys.isEmpty(); keys = next(io, strays)) {
+            migrate(io, strays, keys, List.of());
+        }
+        strays.close();
+    }
+
+    private List<byte[]> next(StepIo io, MisplacedKeys strays) {
+        return strays.next(Math.min(size.keys(), io.context().throttle().maxKeys()));
+    }
+
+    private void migrate(StepIo io, MisplacedKeys strays, List<byte[]> keys, List<String> options) {
+        StepContext context = io.context();
+        NodeCommand migrate = context.routes()
+                .migrateTo(step.owner(), context.addressOf(step.source()))
+                .of(keys, strays.database(), size.timeoutMillis(), options);
+        context.throttle().sent(keys.size(), System.nanoTime());
+        NodeReply reply = strays.ask(List.of(migrate)).getFirst();
+        switch (MigrateCommand.Outcome.of(reply)) {
+            case KEY_EXISTS -> replaceSame(io, strays, keys);
+            case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.said(reply)));
+            case TIMED_OUT -> {
+                size = size.afterTimeout();
+                strays.retry(Reason.of(PlanObstacle.MOVE_TOO_SLOW));
+            }
+            case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.said(reply));
+            default -> {
+                io.progress().movedKeys += keys.size();
+                strays.noteProgress();
+            }
+        }
+    }
+
+    /** Keys that the owner has with the same value may be sent over what is there; those with another value stay. */
+    private void replaceSame(StepIo io, MisplacedKeys strays, List<byte[]> keys) {
+        List<byte[]> same = new ArrayList<>();
+        boolean anyStays = false;
+        for (MisplacedKeys.Values values : strays.dump(keys)) {
+            if (values.areSame()) {
+                same.add(values.key());
+            } else if (values.atOwner() instanceof NodeReply.Text) {
+                strays.keep(values.key());
+                anyStays = true;
+            }
+        }
+        if (!same.isEmpty()) {
+            migrate(io, strays, same, List.of("REPLACE"));
+        } else if (!anyStays) {
+            strays.retry(Reason.of(PlanObstacle.NOT_COMPARABLE));
+        }
+    }
+}

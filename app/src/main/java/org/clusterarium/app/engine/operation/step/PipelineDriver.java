@@ -1,0 +1,113 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.SlotMigration.Request;
+import org.clusterarium.model.operation.SlotMigrationPipeline;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.NodeId;
+
+/** Sends the commands of a {@link SlotMigrationPipeline}, and hands the replies back to it. Belongs to the thread of the runner. */
+final class PipelineDriver implements StepIo.Machine {
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final long MAX_PAUSE_MILLIS = 2_000;
+    private static final int MAX_DOUBLINGS = 5;
+
+    private final StepContext context;
+    private final SlotMove move;
+    private final SlotMigrationPipeline pipeline;
+    private final StepProgress progress;
+
+    /** What earlier parts of the step have moved. */
+    private final int slotsBefore;
+
+    private final long keysBefore;
+
+    /** What leaves together. */
+    private record Envelope(NodeId node, int attempt) {}
+
+    PipelineDriver(StepIo io, SlotMove move, SlotMigrationPipeline pipeline) {
+        this.move = move;
+        this.pipeline = pipeline;
+        context = io.context();
+        progress = io.progress();
+        slotsBefore = progress.doneSlots;
+        keysBefore = progress.movedKeys;
+    }
+
+    @Override
+    public boolean send() {
+        MigrateQueue queue = context.queue(move.source());
+        Map<Envelope, List<Request>> envelopes = new LinkedHashMap<>();
+        for (Request request : pipeline.take(queue.size())) {
+            if (request.keys().isEmpty()) {
+                envelopes
+                        .computeIfAbsent(new Envelope(request.node(), request.attempt()), first -> new ArrayList<>())
+                        .add(request);
+            } else {
+                queue.add(request, move.target(), reply -> answered(request, reply));
+            }
+        }
+        envelopes.forEach(this::dispatch);
+        progress.doneSlots = slotsBefore + pipeline.doneSlots();
+        progress.movedKeys = keysBefore + pipeline.movedKeys();
+        return pipeline.isFinished();
+    }
+
+    @Override
+    public void stop() {
+        pipeline.stop();
+    }
+
+    private void dispatch(Envelope envelope, List<Request> requests) {
+        if (envelope.attempt() == 0) {
+            sendNow(envelope.node(), requests);
+            return;
+        }
+        long pause = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(MAX_DOUBLINGS, envelope.attempt() - 1));
+        context.time()
+                .after(
+                        TimeUnit.MILLISECONDS.toNanos(pause),
+                        () -> context.inbox().execute(() -> sendNow(envelope.node(), requests)));
+    }
+
+    private void sendNow(NodeId node, List<Request> requests) {
+        List<NodeCommand> commands =
+                ClusterGateway.flat(requests.stream().map(Request::commands).toList());
+        CompletionStage<List<NodeReply>> sent = isThird(node) && context.silent.contains(node)
+                ? CompletableFuture.completedStage(Collections.nCopies(
+                        commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
+                : context.gateway().sendAll(context.addressOf(node), commands);
+        MigrateQueue.replies(requests, sent)
+                .thenAccept(replies -> context.inbox().execute(() -> {
+                    for (int i = 0; i < requests.size(); i++) {
+                        answered(requests.get(i), replies.get(i));
+                    }
+                }));
+    }
+
+    private void answered(Request request, NodeReply reply) {
+        if (isThird(request.node()) && MigrateCommand.isTimeout(reply)) {
+            context.silent.add(request.node());
+        }
+        if (request.node().equals(move.target())) {
+            context.queue(move.source()).heard(move.target(), reply);
+        }
+        pipeline.answered(request, reply);
+    }
+
+    private boolean isThird(NodeId node) {
+        return !node.equals(move.source()) && !node.equals(move.target());
+    }
+}

@@ -1,0 +1,44 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.SentinelReplyParser;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
+
+/** {@link SentinelStep.Prefer}. Sentinels read the priority with INFO, every ten seconds. */
+record PreferStep(SentinelStep.Prefer step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "config|set", "config|get", "config|rewrite");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        NodeCommand set = NodeCommand.of("CONFIG", "SET", "replica-priority", Integer.toString(step.priority()));
+        io.require(step.replica(), PlanObstacle.TAKES_IT_NOT, set);
+        if (step.isBack()) {
+            // the Sentinels had the other value written into its file; it may have none
+            io.ask(step.replica(), ServerRole.REMEMBER);
+            return;
+        }
+        while (!isKnownToSentinels(io)) {
+            deadline.retry(Reason.of(PlanObstacle.PRIORITY_UNREAD, step.replica()));
+        }
+    }
+
+    private boolean isKnownToSentinels(StepIo io) {
+        String replica = io.context().addressOf(step.replica()).hostAndPort();
+        return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "SLAVES", step.name())).stream()
+                .filter(NodeReply.Array.class::isInstance)
+                .flatMap(reply -> SentinelReplyParser.replicas(reply).stream())
+                .filter(one -> one.instance().address().hostAndPort().equals(replica))
+                .allMatch(one -> one.priority() == step.priority());
+    }
+}

@@ -1,0 +1,202 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * {@link PlanStep.Failover} outside a cluster. A living master hands over by itself (FAILOVER, redis 6.2): it stops writes, waits for the replica
+ * and becomes its replica. If it is dead, the replica becomes a master at once. The other replicas are not told by the servers, so that is done here.
+ */
+final class PromoteStep implements Step {
+    /** How long the master lets writes wait for its replica. */
+    private static final long HANDING_OVER_MILLIS = 10_000;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /**
+     * Errors of FAILOVER after which the next poll tells more: it runs already, the master has not heard yet that the replica has its copy, or the master has
+     * handed over since the last poll.
+     */
+    private static final List<String> PASSING_ERRORS =
+            List.of("already in progress", "not online", "when server is a replica");
+
+    private final StepContext context;
+    private final PlanStep.Failover step;
+    private final NodeAddress master;
+    private final NodeAddress replica;
+
+    /** The old master, the replica, then all other servers. */
+    private final List<NodeAddress> members;
+
+    /** How the master calls the replica: it may see it come from another address than all others. */
+    private NodeAddress listed;
+
+    PromoteStep(StepContext context, PlanStep.Failover step) {
+        this.context = context;
+        this.step = step;
+        master = context.addressOf(step.master());
+        replica = context.addressOf(step.replica());
+        listed = replica;
+        members = Stream.concat(Stream.of(master, replica), context.members().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** What a server answers to INFO. */
+    private record Server(NodeAddress address, NodeReply reply) {
+        Optional<NodeInfo> info() {
+            return reply.text().map(NodeInfo::parse);
+        }
+
+        boolean isMaster() {
+            return info().filter(NodeInfo::master).isPresent();
+        }
+
+        boolean follows(NodeAddress other) {
+            return info().filter(info -> ServerRole.follows(info, other)).isPresent();
+        }
+
+        /** Names the process, under any address. */
+        String runId() {
+            return InfoReply.of(reply).text("run_id").orElse("");
+        }
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        boolean isAgreed = step.mode() == FailoverMode.ORDERLY;
+        rights.at(isAgreed ? master : replica, isAgreed ? "failover" : "replicaof");
+        for (ClusterNode follower : context.now().replicasOf(step.master())) {
+            if (follower.isUsable()) {
+                rights.at(follower.id(), "info");
+                if (!follower.id().equals(step.replica())) {
+                    rights.at(follower.id(), "replicaof");
+                }
+            }
+        }
+    }
+
+    /** Promotes the replica, lets the other servers follow it, and lets both masters save their new roles. */
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        while (true) {
+            List<Server> servers = poll(io, members);
+            Server old = servers.get(0);
+            Server promoted = servers.get(1);
+            requireAnswer(promoted, step.replica());
+            if (!promoted.isMaster()) {
+                promote(io, old, promoted);
+            } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
+                io.askEach(List.of(replica, master), ServerRole.REMEMBER);
+                return;
+            }
+            deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+        }
+    }
+
+    private boolean isOrderly() {
+        return step.mode() == FailoverMode.ORDERLY;
+    }
+
+    private static List<Server> poll(StepIo io, List<NodeAddress> servers) {
+        List<NodeReply> replies = io.askEach(servers, StepIo.INFO);
+        return IntStream.range(0, servers.size())
+                .mapToObj(i -> new Server(servers.get(i), replies.get(i)))
+                .toList();
+    }
+
+    private static void requireAnswer(Server server, NodeId node) {
+        if (server.reply().text().isEmpty()) {
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(server.reply()));
+        }
+    }
+
+    /** Sends FAILOVER TO to a living master, or REPLICAOF NO ONE to the replica of a dead one. */
+    private void promote(StepIo io, Server old, Server candidate) {
+        if (!isOrderly()) {
+            if (old.isMaster()) {
+                // there would be two masters
+                throw new RefusedException(PlanObstacle.LIVES_AGAIN, step.master());
+            }
+            requireAccepted(io.ask(step.replica(), ServerRole.becomeMaster()).getFirst());
+            return;
+        }
+        requireAnswer(old, step.master());
+        if (old.follows(replica) || old.follows(listed)) {
+            // the old master gives way first, and for a moment there is none
+            return;
+        } else if (!old.isMaster()) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
+        }
+        listed = listedAddress(io, old, candidate);
+        NodeReply reply = io.ask(
+                step.master(),
+                NodeCommand.of(
+                        "FAILOVER",
+                        "TO",
+                        listed.host(),
+                        Integer.toString(listed.port()),
+                        "TIMEOUT",
+                        Long.toString(HANDING_OVER_MILLIS)));
+        if (!(reply instanceof NodeReply.Error error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
+            requireAccepted(reply);
+        }
+    }
+
+    private void requireAccepted(NodeReply reply) {
+        if (!reply.isOk()) {
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+        }
+    }
+
+    /** FAILOVER takes a replica only by the address that the master lists. */
+    private NodeAddress listedAddress(StepIo io, Server old, Server candidate) {
+        List<NodeAddress> replicas = InfoReply.of(old.reply()).connectedReplicas();
+        List<NodeAddress> strange = replicas.stream()
+                .filter(one -> one.port() == replica.port())
+                .filter(one ->
+                        members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
+                .toList();
+        if (strange.isEmpty()
+                || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
+            return listed;
+        }
+        return poll(io, strange).stream()
+                .filter(one -> !one.runId().isEmpty() && one.runId().equals(candidate.runId()))
+                .map(Server::address)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        PlanObstacle.OTHER_NAME,
+                        step.master(),
+                        step.replica(),
+                        strange.getFirst().hostAndPort()));
+    }
+
+    /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */
+    private boolean redirectReplicas(StepIo io, List<Server> servers) {
+        List<Question> orders = servers.stream()
+                .filter(one -> one.follows(master) || one.follows(listed) && !one.follows(replica))
+                .flatMap(
+                        one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
+                .toList();
+        io.askAll(orders);
+        return !orders.isEmpty();
+    }
+}

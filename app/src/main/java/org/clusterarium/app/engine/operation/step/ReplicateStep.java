@@ -1,0 +1,63 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeId;
+
+/** {@link PlanStep.Replicate}: CLUSTER REPLICATE, for which a newcomer may have to hear of its master first; outside a cluster REPLICAOF. */
+record ReplicateStep(StepContext context, PlanStep.Replicate step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    static NodeCommand command(NodeId master) {
+        return NodeCommand.of("CLUSTER", "REPLICATE", master.value());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        if (context.isCluster()) {
+            rights.at(step.node(), "cluster|nodes", "cluster|replicate");
+        } else {
+            rights.at(step.node(), "info", "replicaof");
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        while (!followsAlready(io)) {
+            NodeReply reply = context.isCluster()
+                    ? io.ask(step.node(), command(step.master()))
+                    : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))
+                            .getFirst();
+            if (reply.isOk()) {
+                return;
+            } else if (!(reply instanceof NodeReply.Error refused
+                    && refused.message().contains("Unknown node"))) {
+                throw new RefusedException(PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.said(reply));
+            }
+            deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
+        }
+    }
+
+    private boolean followsAlready(StepIo io) {
+        if (context.isCluster()) {
+            return StepIo.itself(io.view(step.node()), step.node()).masterId().equals(Optional.of(step.master()));
+        }
+        NodeReply info = io.ask(step.node(), StepIo.INFO);
+        if (!info.isOk()) {
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.node(), Reason.said(info));
+        }
+        return info.text()
+                .map(NodeInfo::parse)
+                .filter(server -> ServerRole.follows(server, context.addressOf(step.master())))
+                .isPresent();
+    }
+}

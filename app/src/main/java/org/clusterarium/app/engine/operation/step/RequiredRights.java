@@ -1,0 +1,83 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * The commands that steps send to each node, in the words of ACL rules such as {@code cluster|setslot}. What a step can do without is left out: a look at big
+ * keys, a relay, SETSLOT at masters that also learn of an owner by the bus, and the epochs of a new cluster.
+ */
+public final class RequiredRights {
+    private final StepContext context;
+    private final Map<NodeAddress, Need> needed = new LinkedHashMap<>();
+
+    /**
+     * What is needed at a node.
+     *
+     * @param databases in which commands on data are sent
+     */
+    public record Need(SortedSet<String> rights, SortedSet<Integer> databases) {
+        /** Returns rights that are needed in the first database only. */
+        public static Need of(List<String> rights) {
+            return new Need(new TreeSet<>(rights), new TreeSet<>());
+        }
+    }
+
+    private RequiredRights(StepContext context) {
+        this.context = context;
+    }
+
+    /** What the steps need, by the addresses that nodes announce. */
+    public static Map<NodeAddress, Need> of(StepContext context, List<PlanStep> steps) {
+        RequiredRights rights = new RequiredRights(context);
+        steps.forEach(step -> Step.of(context, step).needs(rights));
+        return rights.needed;
+    }
+
+    RequiredRights at(NodeId node, String... commands) {
+        return at(context.routes().addressOf(node), commands);
+    }
+
+    RequiredRights at(NodeAddress node, String... commands) {
+        need(node).rights().addAll(List.of(commands));
+        return this;
+    }
+
+    RequiredRights atEach(List<NodeId> nodes, String... commands) {
+        nodes.forEach(node -> at(node, commands));
+        return this;
+    }
+
+    /** Every member must tell how it sees the cluster: one that does not would be passed over. */
+    RequiredRights viewOfAll() {
+        return atEach(context.routes().nodesBut(List.of()), "cluster|nodes");
+    }
+
+    /** What the source of a MIGRATE sends, with the credentials of this user ({@code cluster.c}, migrateCommand). */
+    RequiredRights takesKeys(NodeId target) {
+        return at(target, "select", "restore-asking").allDatabases(target);
+    }
+
+    /** A slot has keys in all databases. */
+    RequiredRights allDatabases(NodeId node) {
+        IntStream.range(0, context.capabilities().databases())
+                .forEach(database -> database(context.routes().addressOf(node), database));
+        return this;
+    }
+
+    RequiredRights database(NodeAddress node, int database) {
+        need(node).databases().add(database);
+        return database > 0 ? at(node, "select") : this;
+    }
+
+    private Need need(NodeAddress node) {
+        return needed.computeIfAbsent(node, first -> Need.of(List.of()));
+    }
+}

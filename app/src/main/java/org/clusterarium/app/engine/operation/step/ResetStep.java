@@ -1,0 +1,74 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+
+/**
+ * {@link PlanStep.Reset}: a replica loses its data, which its master has; a master with keys refuses. The node may have been sent away long before,
+ * by an operation that was interrupted then: so it is asked first whether it still takes itself for a member of this cluster.
+ */
+record ResetStep(PlanStep.Reset step) implements Step {
+    /** The node lived when the plan was made. A restart may bring it back within this time, as the member that it was. */
+    private static final Duration RESTART = Duration.ofSeconds(5);
+
+    /** Nothing listens at its address. */
+    private static final Set<TroubleKind> GONE =
+            EnumSet.of(TroubleKind.REFUSED, TroubleKind.NO_ROUTE, TroubleKind.UNKNOWN_HOST);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.node(), "cluster|nodes", "cluster|reset");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        if (view(io).filter(view -> isOfThisCluster(view, io.context())).isPresent()) {
+            io.require(
+                    step.node(),
+                    PlanObstacle.NOT_RESET,
+                    NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
+            new DataFile(io, step.node()).renew();
+        }
+    }
+
+    /** Empty if the node is gone. */
+    private Optional<ClusterTopology> view(StepIo io) {
+        Deadline deadline = io.deadline(RESTART);
+        while (true) {
+            NodeReply reply = io.ask(step.node(), ServerQuery.VIEW);
+            if (!(reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind()))) {
+                return Optional.of(ClusterNodesParser.parse(reply.text()
+                        .orElseThrow(
+                                () -> new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.said(reply)))));
+            } else if (deadline.isOver()) {
+                return Optional.empty();
+            }
+            io.sleep(StepIo.POLL_INTERVAL);
+        }
+    }
+
+    /** A node that was reset already is alone; one that has joined another cluster since must keep what it has there. */
+    private boolean isOfThisCluster(ClusterTopology view, StepContext context) {
+        boolean isAlone = view.nodes().size() == 1;
+        boolean isItself =
+                view.myself().filter(self -> self.id().equals(step.node())).isPresent();
+        return isAlone
+                ? isItself && step.hard()
+                : view.nodes().stream()
+                        .anyMatch(node ->
+                                !node.has(NodeFlag.MYSELF) && context.routes().knows(node.id()));
+    }
+}

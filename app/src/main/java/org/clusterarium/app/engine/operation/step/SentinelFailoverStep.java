@@ -1,0 +1,259 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.SentinelReplyParser;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a living master loses writes, because it goes on taking them until it is told of the new one. So its
+ * clients are kept waiting until the replica has everything, unless the Sentinel can do that itself (COORDINATED, Valkey 9), and it is led to the new master here,
+ * for which the Sentinels would take ten seconds.
+ */
+final class SentinelFailoverStep implements Step {
+    private static final long TIMEOUT_SECONDS = 60;
+
+    /** Longer than a failover takes. */
+    private static final Duration PAUSE = Duration.ofSeconds(15);
+
+    /** How long clients wait for the replica to catch up, and then for its promotion. */
+    private static final long CATCH_UP_SECONDS = 8;
+
+    /**
+     * Clients look for the new master only when their connection ends (lettuce, Spring, ioredis). As Sentinels do, this ends them, and before the pause ends, so
+     * that waiting writes are repeated at the new master.
+     */
+    private static final List<NodeCommand> DISCONNECT = List.of(
+            NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
+            NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
+
+    private final StepContext context;
+    private final SentinelStep.FailOver step;
+
+    /** An open plan replaces the master that there is, by the replica that the Sentinels choose. */
+    private NodeId master;
+
+    private NodeAddress replica;
+
+    /** The Sentinel that took the order. */
+    private NodeAddress leader;
+
+    /** How many changes the master had counted when the replica had them all. */
+    private long pausedChanges = Long.MAX_VALUE;
+
+    SentinelFailoverStep(StepContext context, SentinelStep.FailOver step) {
+        this.context = context;
+        this.step = step;
+        master = step.master();
+        leader = step.sentinels().getFirst();
+        replica = context.addressOf(step.replica());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.at(step.replica(), "info")
+                .at(step.master(), "info", "replicaof", "client|kill", "client|pause", "client|unpause");
+    }
+
+    /** No stop takes effect once the master is known, because the Sentinels would go on without this program. */
+    @Override
+    public void run(StepIo io) {
+        FailoverPoll poll = findMaster(io);
+        try (WritePause pause = new WritePause(io, master, PAUSE)) {
+            if (!poll.isReplicaMaster()) {
+                order(io, pause, poll);
+            }
+            if (awaitPromotion(io, pause).ofMaster().isPresent()) {
+                pause.endAfter(DISCONNECT);
+            }
+        }
+        // the leader still redirects the other replicas, and begins no other failover until it has done so
+        while (isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
+            io.sleepThroughStop(io.shortPause());
+        }
+    }
+
+    private FailoverPoll findMaster(StepIo io) {
+        FailoverPoll poll = poll(io, false);
+        while (step.isOpen() && poll.thirdMaster().isPresent()) {
+            master = AddressId.of(poll.thirdMaster().get());
+            requireTime(io);
+            io.sleep(StepIo.POLL_INTERVAL);
+            poll = poll(io, false);
+        }
+        return requireUsable(poll);
+    }
+
+    /** Sends SENTINEL FAILOVER. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
+    private void order(StepIo io, WritePause pause, FailoverPoll poll) {
+        boolean isOrderly =
+                step.mode() == FailoverMode.ORDERLY && poll.ofMaster().isPresent();
+        if (isOrderly && (orderCoordinated(io) || !pauseUntilInSync(io, pause))) {
+            return;
+        }
+        NodeReply reply = NodeReply.Unreachable.CLOSED;
+        for (NodeAddress sentinel : step.sentinels()) {
+            leader = sentinel;
+            reply = io.ask(sentinel, NodeCommand.of("SENTINEL", "FAILOVER", step.name()));
+            if (isAccepted(reply)) {
+                return;
+            }
+        }
+        throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reply));
+    }
+
+    /** Returns false if the Sentinel does not know the word, or if its user at the master lacks the rights and would try in vain. */
+    private boolean orderCoordinated(StepIo io) {
+        return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION))
+                        .denied()
+                        .isEmpty()
+                && isAccepted(io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED")));
+    }
+
+    private static boolean isAccepted(NodeReply reply) {
+        return reply.isOk()
+                || reply instanceof NodeReply.Error refused && refused.code().equals("INPROG");
+    }
+
+    /**
+     * Pauses the writers until the replica has all writes, or the master stops answering. Servers before 6.2 cannot pause only writers. The preview has named that
+     * risk, and the result is then not verified.
+     *
+     * @return false if the replica has become the master meanwhile
+     */
+    private boolean pauseUntilInSync(StepIo io, WritePause pause) {
+        while (true) {
+            io.sleepThroughStop(io.shortPause());
+            FailoverPoll poll = requireUsable(poll(io, false));
+            pausedChanges = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : pausedChanges;
+            if (poll.isReplicaMaster() || poll.ofMaster().isEmpty()) {
+                return !poll.isReplicaMaster();
+            } else if (!pause.isOpen()) {
+                pause.begin();
+            } else if (poll.isInSync()) {
+                // the pause begins anew, so that it cannot end before the failover is done or called off
+                if (!pause.begin()) {
+                    doubt(io, PlanObstacle.WRITES_NOT_PAUSED);
+                }
+                return true;
+            } else if (pause.elapsed().toSeconds() > CATCH_UP_SECONDS) {
+                throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+            }
+        }
+    }
+
+    /** Polls until the replica is the master for all Sentinels. The old master gets REPLICAOF at once, so that later writes are refused instead of lost. */
+    private FailoverPoll awaitPromotion(StepIo io, WritePause pause) {
+        Optional<Deadline> blocked = Optional.empty();
+        while (true) {
+            io.sleepThroughStop(io.shortPause());
+            FailoverPoll poll = poll(io, true);
+            if (!poll.isPromoted() && poll.ofMaster().isPresent() && (pause.isOpen() || poll.isMasterFailingOver())) {
+                blocked = blocked.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
+                if (blocked.orElseThrow().isOver()) {
+                    throw callOff(io, pause);
+                }
+            }
+            if (poll.thirdMaster().isPresent()) {
+                replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
+            } else if (poll.isReplicaMaster()
+                    && !poll.named().isEmpty()
+                    && demoteOldMaster(io, poll)
+                    && poll.allNameReplica()) {
+                return poll;
+            }
+            requireTime(io);
+        }
+    }
+
+    /** Returns whether the old master follows the new one already, or does not answer. */
+    private boolean demoteOldMaster(StepIo io, FailoverPoll poll) {
+        // the offset is no proof of a pause, because pings move it
+        if (poll.changes() > pausedChanges) {
+            doubt(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
+        }
+        boolean isDemoted = poll.ofMaster()
+                .filter(info -> !ServerRole.follows(info, replica))
+                .isEmpty();
+        if (!isDemoted) {
+            io.ask(master, ServerRole.follow(replica));
+        }
+        return isDemoted;
+    }
+
+    /**
+     * Sentinels wait for a replica that hangs until {@code failover-timeout}, three minutes by default
+     * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that. Without it the replica would be promoted when it wakes, and lack
+     * what clients wrote meanwhile. Returns the failure of the step.
+     */
+    private RefusedException callOff(StepIo io, WritePause pause) {
+        io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
+        NodeReply reset = io.ask(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
+        if (!(reset instanceof NodeReply.Int)) {
+            return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reset));
+        }
+        pause.endAfter(List.of());
+        return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
+    }
+
+    /** @param hasTimeout true after the order: clients wait then, and the replica may hang */
+    private FailoverPoll poll(StepIo io, boolean hasTimeout) {
+        List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
+        return new FailoverPoll(
+                replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
+    }
+
+    /** Throws {@link RefusedException} unless the failover can be ordered. */
+    private FailoverPoll requireUsable(FailoverPoll poll) {
+        if (poll.named().isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_SENTINEL);
+        } else if (poll.thirdMaster().isPresent()) {
+            throw otherPromoted(poll);
+        } else if (poll.ofReplica().isEmpty()) {
+            throw new RefusedException(
+                    PlanObstacle.GIVES_NO_ANSWER,
+                    step.replica(),
+                    Reason.said(poll.replies().getFirst()));
+        }
+        return poll;
+    }
+
+    private static RefusedException otherPromoted(FailoverPoll poll) {
+        return new RefusedException(
+                PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
+    }
+
+    private void requireTime(StepIo io) {
+        if (io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
+            throw new RefusedException(PlanObstacle.NOT_PROMOTED, step.replica());
+        }
+    }
+
+    /** Keeps the first reason why the result is not verified. */
+    private void doubt(StepIo io, PlanObstacle reason) {
+        if (io.progress().verifications.isEmpty()) {
+            io.progress().verifications = List.of(Verification.unverified(reason, master));
+        }
+    }
+
+    private boolean isAnySentinelBusy(StepIo io) {
+        return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "MASTERS")).stream()
+                .filter(NodeReply.Array.class::isInstance)
+                .map(masters -> SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of()))
+                .anyMatch(fields -> fields.getOrDefault("flags", "").contains("failover_in_progress"));
+    }
+}

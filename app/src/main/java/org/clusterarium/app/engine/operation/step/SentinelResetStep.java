@@ -1,0 +1,54 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.InstanceReport.DownState;
+import org.clusterarium.model.topology.MasterReport;
+
+/** {@link SentinelStep.Reset}. */
+record SentinelResetStep(SentinelStep.Reset step) implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // it only talks to a Sentinel
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
+        MasterReport master = report(io);
+        if (master.instance().state() != DownState.UP || !master.failoverState().isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_RESET_NOW, step.name());
+        }
+        // the Sentinel takes the name as a pattern
+        String pattern = step.name().replaceAll("([*?\\[\\]\\\\])", "\\\\$1");
+        NodeReply reply = io.ask(step.sentinel(), NodeCommand.of("SENTINEL", "RESET", pattern));
+        if (!reply.isOk()) {
+            throw refusal(reply);
+        }
+        // the next Sentinel is not reset before this one can take part in a failover again
+        do {
+            deadline.retry(
+                    Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            master = report(io);
+        } while (master.usableSentinels() <= step.others()
+                || master.promotableReplicas().size() < step.replicas());
+    }
+
+    private MasterReport report(StepIo io) {
+        List<NodeReply> replies = io.askAll(new SentinelQuery(step.sentinel(), step.name()).questions());
+        return SentinelQuery.master(replies, step.name()).orElseThrow(() -> refusal(replies.get(1)));
+    }
+
+    private RefusedException refusal(NodeReply reply) {
+        return new RefusedException(
+                PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.said(reply));
+    }
+}

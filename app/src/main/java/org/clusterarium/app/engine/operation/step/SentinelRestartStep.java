@@ -1,0 +1,88 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.RestartCheck;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
+
+/** {@link SentinelStep.Restart}: waits for the person, then until the Sentinel could take part in a failover again. */
+record SentinelRestartStep(StepContext context, SentinelStep.Restart step) implements Step {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    @Override
+    public void needs(RequiredRights rights) {
+        // it only talks to a Sentinel
+    }
+
+    @Override
+    public void run(StepIo io) {
+        String runIdBefore = step.withHost() ? "" : handOver(io);
+        Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
+        Optional<Reason> difference = Optional.empty();
+        while (!io.takeProceed() || difference.isEmpty()) {
+            List<NodeReply> replies = io.askWithTimeout(new SentinelQuery(step.sentinel(), step.name()).questions());
+            Optional<String> info = replies.getFirst().text();
+            if (info.isEmpty()) {
+                deadline.retry(silence(replies.getFirst()));
+                continue;
+            }
+            difference = step.withHost() ? Optional.empty() : difference(runIdBefore, info.get());
+            io.askPerson(difference);
+            if (difference.isPresent()) {
+                deadline.restart();
+                io.sleep(POLL_INTERVAL);
+            } else if (hasFoundOthers(replies)) {
+                return;
+            } else {
+                deadline.retry(Reason.of(
+                        PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            }
+        }
+    }
+
+    /** Waits until the person has restarted the Sentinel. Returns its run id from before. */
+    private String handOver(StepIo io) {
+        NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO)))
+                .getFirst();
+        io.progress().waitsForPerson = true;
+        while (!io.takeProceed()) {
+            io.sleep(POLL_INTERVAL);
+        }
+        io.progress().waitsForPerson = false;
+        return info.text().map(SentinelRestartStep::runId).orElse("");
+    }
+
+    private static String runId(String info) {
+        return InfoReply.parse(info).text("run_id").orElse("");
+    }
+
+    private Optional<Reason> difference(String runIdBefore, String info) {
+        return new RestartCheck(context.notes(), step.version())
+                .ofSentinel(
+                        step.sentinel().hostAndPort(),
+                        runIdBefore,
+                        runId(info),
+                        NodeInfo.parse(info).version());
+    }
+
+    /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
+    private Reason silence(NodeReply reply) {
+        String address = step.sentinel().hostAndPort();
+        return context.routes().hasPasswordWithSpaces()
+                ? Reason.of(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
+                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, address, Reason.said(reply));
+    }
+
+    private boolean hasFoundOthers(List<NodeReply> replies) {
+        return SentinelQuery.master(replies, step.name())
+                .filter(master -> master.usableSentinels() > step.others()
+                        && master.promotableReplicas().size() >= step.replicas())
+                .isPresent();
+    }
+}

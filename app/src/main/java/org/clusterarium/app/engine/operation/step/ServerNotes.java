@@ -1,0 +1,66 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationEvent.Noted;
+import org.clusterarium.model.operation.RestartCheck;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.NodeId;
+
+/** Asks a server for what must not change by mistake when it is restarted. */
+final class ServerNotes {
+    /** One by one: servers before 7.0 take one parameter at a time. */
+    static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    Stream.of(NodeCommand.of("INFO")),
+                    Stream.concat(ConfigurationCheck.asked().stream(), Stream.of("io-threads", "maxclients"))
+                            .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter)))
+            .toList();
+
+    private ServerNotes() {}
+
+    /** Sends the same commands to all nodes at once, and returns the replies of each node. A server that hangs is not waited for. */
+    static List<List<NodeReply>> ask(StepIo io, List<NodeId> nodes, List<NodeCommand> commands) {
+        List<NodeReply> replies = io.askWithTimeout(nodes.stream()
+                .flatMap(node -> io.questions(node, commands).stream())
+                .toList());
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> replies.subList(i * commands.size(), (i + 1) * commands.size()))
+                .toList();
+    }
+
+    /** Empty if the server does not answer. A user without the right to CONFIG GET learns the rest. */
+    static Optional<Noted> read(NodeId node, boolean returned, List<NodeReply> replies) {
+        return replies.get(0).text().map(text -> {
+            InfoReply info = InfoReply.parse(text);
+            NodeInfo told = NodeInfo.of(info);
+            return new Noted(
+                    node,
+                    returned,
+                    info.text("run_id").orElse(""),
+                    told.version(),
+                    told.keys(),
+                    RestartCheck.text(ServerQuery.settings(replies)));
+        });
+    }
+
+    /** Whether the server has no key, or tells that it loaded none at its start, as since redis 7.0. */
+    static boolean startedEmpty(List<NodeReply> replies) {
+        InfoReply info = InfoReply.of(replies.get(0));
+        // what an append-only file brings back is not counted as loaded
+        return NodeInfo.of(info).keys() == 0
+                || info.number("aof_enabled").orElse(1) == 0
+                        && info.number("rdb_last_load_keys_loaded").orElse(1) == 0;
+    }
+
+    /** Whether the server is still reading its keys. */
+    static boolean isLoading(List<NodeReply> replies) {
+        return InfoReply.of(replies.get(0)).number("loading").orElse(0) != 0;
+    }
+}

@@ -1,0 +1,88 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import org.clusterarium.app.engine.operation.SlotCommands;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/** A step that changes what one node holds its slots for. It reads the node's view, changes what differs, and reads it again. */
+abstract class SlotTableStep implements Step {
+    private static final int MAX_ATTEMPTS = 20;
+
+    private final NodeId node;
+    private final SlotSet slots;
+
+    private int attempts;
+    private boolean knowsNoRanges;
+    private Reason refusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
+
+    SlotTableStep(NodeId node, SlotSet slots) {
+        this.node = node;
+        this.slots = slots;
+    }
+
+    final NodeId node() {
+        return node;
+    }
+
+    final SlotSet slots() {
+        return slots;
+    }
+
+    /** What is still to be sent, given what the node sees; empty if it is as it shall be. */
+    abstract List<NodeCommand> missing(ClusterTopology view);
+
+    /** Throws {@link RefusedException} if the change must not be made. */
+    void requireHarmless(StepIo io, ClusterTopology view) {}
+
+    /** Gossip may come between two commands: what was refused for that is not refused the next time. */
+    @Override
+    public void run(StepIo io) {
+        while (true) {
+            ClusterTopology view = io.view(node);
+            List<NodeCommand> commands = missing(view);
+            if (commands.isEmpty()) {
+                return;
+            } else if (attempts++ == MAX_ATTEMPTS) {
+                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, node, refusal);
+            }
+            requireHarmless(io, view);
+            List<NodeReply> replies = io.ask(node, commands);
+            refusal = StepIo.refusal(replies).map(Reason::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+            // servers before 7.0
+            knowsNoRanges |=
+                    replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
+            if (attempts > 1) {
+                io.sleep(StepIo.POLL_INTERVAL);
+            }
+        }
+    }
+
+    /** ADDSLOTS or DELSLOTS. */
+    final NodeCommand change(String subcommand, SlotSet which) {
+        return knowsNoRanges
+                ? SlotCommands.listed(subcommand, which)
+                : SlotCommands.ranges(subcommand + "RANGE", which);
+    }
+
+    final ClusterNode self(ClusterTopology view) {
+        return StepIo.itself(view, node);
+    }
+
+    /** Only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */
+    static List<NodeCommand> stable(SlotSet which) {
+        return SlotCommands.setSlots(which, "STABLE");
+    }
+
+    /** Those of the step that are open at the node. */
+    final SlotSet open(ClusterTopology view) {
+        return slots.and(self(view).markedSlots());
+    }
+}

@@ -1,0 +1,198 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.NodeRoutes;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.Throttle;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.app.engine.operation.verify.TargetWatch;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** What the steps of an operation work with and share, until it stops. The checks before it use the same. Belongs to one thread. */
+public final class StepContext {
+    private final OperationContext servers;
+    private final Plan plan;
+    private final ClusterTopology now;
+    private final ServerCapabilities capabilities;
+    private final RunnerOptions options;
+    private final NodeRoutes routes;
+    private final Throttle throttle = new Throttle();
+    private final Map<NodeId, MigrateQueue> queues = new TreeMap<>();
+    private final Map<List<NodeId>, VerifiedMoveStep.Route> moveRoutes = new HashMap<>();
+    private volatile Executor inbox = Runnable::run;
+    private Optional<OperationState> state = Optional.empty();
+
+    /** Masters that are only told of new owners and did not answer once. They learn by the bus, and are not waited for again. */
+    final Set<NodeId> silent = new TreeSet<>();
+
+    /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
+    final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
+
+    final TargetWatch targets;
+
+    /** Newcomers that no node can have been told to forget. */
+    final Set<NodeId> fresh = new TreeSet<>();
+
+    /** @param now the deployment as its nodes describe themselves */
+    public StepContext(
+            OperationContext servers,
+            Plan plan,
+            ClusterTopology now,
+            ServerCapabilities capabilities,
+            RunnerOptions options) {
+        this.servers = servers;
+        this.plan = plan;
+        this.now = now;
+        this.capabilities = capabilities;
+        this.options = options;
+        this.routes = capabilities.routes(now, plan, servers.secrets());
+        // the checks wait in threads of their own
+        ServerReader reader = new ServerReader(servers.gateway(), routes, StepTime.REAL);
+        targets = new TargetWatch(
+                reader, this::replicasOf, behind, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
+    }
+
+    /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */
+    public static StepContext ask(OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
+        return new StepContext(servers, plan, now, ServerCapabilities.ask(servers, plan, plan.steps(), now), options);
+    }
+
+    /**
+     * To be called before a step is made.
+     *
+     * @param answers brings answers into the thread of the runner
+     */
+    public void follow(OperationState operation, Executor answers) {
+        state = Optional.of(operation);
+        inbox = answers;
+    }
+
+    public OperationContext servers() {
+        return servers;
+    }
+
+    public ClusterGateway gateway() {
+        return servers.gateway();
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
+    public ClusterTopology now() {
+        return now;
+    }
+
+    public ServerCapabilities capabilities() {
+        return capabilities;
+    }
+
+    public RunnerOptions options() {
+        return options;
+    }
+
+    public NodeRoutes routes() {
+        return routes;
+    }
+
+    /** @throws IllegalStateException if the operation knows no such node */
+    NodeAddress addressOf(NodeId node) {
+        return routes.addressOf(node);
+    }
+
+    /** Keeps the pace of all that moves keys. */
+    public Throttle throttle() {
+        return throttle;
+    }
+
+    /** Sends the keys that may leave now, of every source. */
+    public void sendKeys() {
+        queues.values().forEach(MigrateQueue::send);
+    }
+
+    MigrateQueue queue(NodeId source) {
+        return queues.computeIfAbsent(source, first -> new MigrateQueue(gateway(), routes, throttle, inbox));
+    }
+
+    VerifiedMoveStep.Route route(SlotMove move) {
+        return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    /** Repeats a check of an earlier attempt, at the successor of its target if there is one. Blocks; any thread. */
+    public List<Verification> repeat(MoveCheck check, ClusterTopology before) {
+        NodeId target =
+                Successor.of(check.target(), before, now).map(ClusterNode::id).orElse(check.target());
+        return check.again(target, replicasOf(target), behind);
+    }
+
+    /** Those that should answer. */
+    List<NodeId> replicasOf(NodeId master) {
+        return now.replicasOf(master).stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id)
+                .toList();
+    }
+
+    StepTime time() {
+        return servers.time();
+    }
+
+    Executor inbox() {
+        return inbox;
+    }
+
+    boolean isCluster() {
+        return now.has(Capability.BUS);
+    }
+
+    /** The deployment when the operation began. */
+    ClusterTopology before() {
+        return state.map(known -> known.operation().before()).orElse(now);
+    }
+
+    /** What earlier steps have noted of servers that were handed over. */
+    List<OperationEvent.Noted> notes() {
+        return state.map(OperationState::notes).orElse(List.of());
+    }
+
+    /** Nodes that earlier steps have removed. */
+    List<NodeId> departed() {
+        return state.stream()
+                .flatMap(known -> known.steps(StepStatus.DONE).stream())
+                .flatMap(done ->
+                        done.step() instanceof PlanStep.Forget forget ? Stream.of(forget.node()) : Stream.empty())
+                .toList();
+    }
+
+    /** All nodes that should answer now. */
+    List<NodeAddress> members() {
+        return routes.addressesBut(departed());
+    }
+}

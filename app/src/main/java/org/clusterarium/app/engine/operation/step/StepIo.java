@@ -1,0 +1,374 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * How a step asks servers and waits. Every such method blocks the step, and lets the runner and other steps work meanwhile. A server that cannot be asked
+ * gives {@link NodeReply.Unreachable}. A stop takes effect in {@link #sleep}, {@link #waitUntil} and {@link #checkStop}, but not while a {@link WritePause} is open.
+ */
+public final class StepIo {
+    static final NodeCommand INFO = NodeCommand.of("INFO");
+
+    /** Opens a slot that a node imports to the command after it. */
+    static final NodeCommand ASKING = NodeCommand.of("ASKING");
+
+    /** The usual pause between two polls. */
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** How long a server may take to load or write its data. */
+    static final Duration LOADING_TIMEOUT = Duration.ofMinutes(15);
+
+    private static final long REPLY_TIMEOUT_MILLIS = 2_000;
+
+    /** A step that has run for so long tells the user what it waits for. */
+    private static final long AWAITED_AFTER_SECONDS = 3;
+
+    /** Commands under way at a time, fewer than the gateway holds. */
+    private static final int PIPELINE = 500;
+
+    private final StepContext context;
+    private final StepThread thread;
+    private final StepProgress progress = new StepProgress();
+    private final long beganNanos;
+
+    private CompletableFuture<Void> wakeUp = new CompletableFuture<>();
+    private Optional<Driven> driven = Optional.empty();
+    private Optional<Reason> complaint = Optional.empty();
+    private boolean isStopping;
+    private boolean defersStop;
+    private boolean mayProceed;
+
+    /** Ends a step at a safe point, because a stop was requested. */
+    static final class Stopped extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Work with many commands under way, which the thread of the runner drives. */
+    interface Machine {
+        /** Sends what can be sent now, and returns whether nothing is under way any more. */
+        boolean send();
+
+        /** Begins nothing more, and ends what is half done. */
+        void stop();
+    }
+
+    private record Driven(Machine machine, CompletableFuture<Void> ended) {}
+
+    StepIo(StepContext context, StepThread thread) {
+        this.context = context;
+        this.thread = thread;
+        beganNanos = context.time().nanoTime();
+    }
+
+    StepContext context() {
+        return context;
+    }
+
+    StepProgress progress() {
+        return progress;
+    }
+
+    /** The time since the step began. */
+    Duration elapsed() {
+        return Duration.ofNanos(context.time().nanoTime() - beganNanos);
+    }
+
+    // ---- asking
+
+    NodeReply ask(NodeId node, NodeCommand command) {
+        return ask(context.addressOf(node), command);
+    }
+
+    NodeReply ask(NodeAddress server, NodeCommand command) {
+        return askAll(List.of(new Question(server, command))).getFirst();
+    }
+
+    /** Sends commands to a node in this order, and returns their replies. */
+    List<NodeReply> ask(NodeId node, List<NodeCommand> commands) {
+        return askAll(questions(node, commands));
+    }
+
+    /** The commands as questions for a node. */
+    List<Question> questions(NodeId node, List<NodeCommand> commands) {
+        return commands.stream()
+                .map(command -> new Question(context.addressOf(node), command))
+                .toList();
+    }
+
+    /** Sends one command to several servers at once. */
+    List<NodeReply> askEach(List<NodeAddress> servers, NodeCommand command) {
+        return askAll(
+                servers.stream().map(server -> new Question(server, command)).toList());
+    }
+
+    /** Sends all commands at once, those of one server in this order. The replies have the order of the questions. */
+    List<NodeReply> askAll(List<Question> questions) {
+        List<NodeReply> replies = new ArrayList<>();
+        for (int from = 0; from < questions.size(); from += PIPELINE) {
+            List<Question> part = questions.subList(from, Math.min(questions.size(), from + PIPELINE));
+            replies.addAll(awaitAll(part.stream().map(this::send).toList()));
+        }
+        return replies;
+    }
+
+    /** Sends all commands at once, and waits two seconds at most. A server that hangs counts as unreachable then. */
+    List<NodeReply> askWithTimeout(List<Question> questions) {
+        NodeReply late =
+                new NodeReply.Unreachable("no answer within " + REPLY_TIMEOUT_MILLIS + " ms", TroubleKind.LOST);
+        return awaitAll(questions.stream()
+                .map(question -> context.time()
+                        .within(REPLY_TIMEOUT_MILLIS, send(question).copy(), late))
+                .toList());
+    }
+
+    /** Sends commands to one database of a server in one piece. They must be fewer than the gateway holds. */
+    List<NodeReply> askIn(int database, NodeAddress server, List<NodeCommand> commands) {
+        return await(sendIn(database, server, commands));
+    }
+
+    /** Sends commands to one database of a server, and does not wait for the replies. */
+    CompletableFuture<List<NodeReply>> sendIn(int database, NodeAddress server, List<NodeCommand> commands) {
+        return context.gateway()
+                .sendAll(server, database, commands)
+                .exceptionally(refused -> Collections.nCopies(commands.size(), notSent(refused)))
+                .toCompletableFuture();
+    }
+
+    /**
+     * Sends commands that a node must accept.
+     *
+     * @throws RefusedException with the node and its error as the facts of the obstacle
+     */
+    void require(NodeId node, PlanObstacle otherwise, NodeCommand... commands) {
+        Optional<NodeReply> refusal = refusal(ask(node, List.of(commands)));
+        if (refusal.isPresent()) {
+            throw new RefusedException(otherwise, node, Reason.said(refusal.get()));
+        }
+    }
+
+    /** The first reply that is an error, or missing. */
+    static Optional<NodeReply> refusal(List<NodeReply> replies) {
+        return replies.stream().filter(reply -> !reply.isOk()).findFirst();
+    }
+
+    /** What a node answers to INFO; empty if it does not answer. */
+    Optional<NodeInfo> info(NodeId node) {
+        return ask(node, INFO).text().map(NodeInfo::parse);
+    }
+
+    /**
+     * Returns how a node sees the cluster.
+     *
+     * @throws RefusedException if it does not tell
+     */
+    ClusterTopology view(NodeId node) {
+        NodeReply reply = ask(node, ServerQuery.VIEW);
+        return ClusterNodesParser.parse(reply.text()
+                .orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.said(reply))));
+    }
+
+    /** Returns how nodes see the cluster. Those that do not answer are left out. */
+    List<NodeView> views(List<NodeAddress> nodes) {
+        return ServerQuery.views(askEach(nodes, ServerQuery.VIEW));
+    }
+
+    /**
+     * Returns what a node says of itself in its view.
+     *
+     * @throws RefusedException if another node has answered at its address
+     */
+    static ClusterNode itself(ClusterTopology view, NodeId node) {
+        return view.myself()
+                .filter(self -> self.id().equals(node))
+                .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
+    }
+
+    private CompletableFuture<NodeReply> send(Question question) {
+        return context.gateway()
+                .send(question.node(), question.command())
+                .toCompletableFuture()
+                .exceptionally(StepIo::notSent);
+    }
+
+    private static NodeReply notSent(Throwable refused) {
+        return new NodeReply.Unreachable(Failures.message(refused), TroubleKind.LOST);
+    }
+
+    // ---- waiting
+
+    /**
+     * Waits for a result.
+     *
+     * @throws RefusedException if the stage fails
+     */
+    <T> T await(CompletionStage<T> result) {
+        CompletableFuture<T> future = result.toCompletableFuture();
+        thread.yieldUntil(future);
+        if (future.isCompletedExceptionally()) {
+            throw new RefusedException(Reason.of(future.exceptionNow()));
+        }
+        return future.resultNow();
+    }
+
+    /** Waits for several results, and returns them in this order. */
+    <T> List<T> awaitAll(List<CompletableFuture<T>> results) {
+        await(CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)));
+        return results.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** Runs work that blocks on a thread of its own, and waits for it. The work must not use this object. */
+    <T> T inBackground(Supplier<T> work) {
+        return await(CompletableFuture.supplyAsync(work, Thread::startVirtualThread));
+    }
+
+    /** Lets the runner drive a machine, and waits until that has ended. */
+    void drive(Machine machine) {
+        Driven work = new Driven(machine, new CompletableFuture<>());
+        driven = Optional.of(work);
+        if (isStopping) {
+            machine.stop();
+        }
+        context.inbox().execute(() -> {});
+        await(work.ended());
+    }
+
+    /** Returns a deadline that counts from now. */
+    Deadline deadline(Duration timeout) {
+        return new Deadline(this, timeout);
+    }
+
+    /** Polls until a condition holds, soon at first. Returns false if it does not hold at the first poll after the timeout. */
+    boolean waitUntil(Duration timeout, BooleanSupplier condition) {
+        Deadline deadline = deadline(timeout);
+        do {
+            sleep(shortPause());
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+        } while (!deadline.isOver());
+        return false;
+    }
+
+    /** A pause for what may be over in a moment: a tenth of the time since the step began, from 10 to 100 ms. */
+    Duration shortPause() {
+        return Duration.ofNanos(
+                Math.clamp(elapsed().toNanos() / 10, POLL_INTERVAL.toNanos() / 10, POLL_INTERVAL.toNanos()));
+    }
+
+    /** Waits at a safe point. The pause is shorter if a stop is requested, or a person says to go on. */
+    void sleep(Duration pause) {
+        sleep(pause, Optional.empty());
+    }
+
+    /** Waits at a safe point, and tells the user why if the step takes longer than usual. */
+    void sleep(Duration pause, Optional<Reason> why) {
+        checkStop();
+        complaint = why;
+        wakeUp = alarm(pause);
+        await(wakeUp);
+        checkStop();
+    }
+
+    /** Waits where the step must not stop, because something is half done. */
+    void sleepThroughStop(Duration pause) {
+        complaint = Optional.empty();
+        await(alarm(pause));
+    }
+
+    private CompletableFuture<Void> alarm(Duration pause) {
+        CompletableFuture<Void> alarm = new CompletableFuture<>();
+        context.time().after(pause.toNanos(), () -> alarm.complete(null));
+        return alarm;
+    }
+
+    /** Waits at a safe point until the pace lets more keys travel. */
+    void awaitThrottle() {
+        // in short pauses, because the user may choose another pace meanwhile
+        for (long nanos; (nanos = context.throttle().waitNanos(System.nanoTime())) > 0; ) {
+            sleep(Duration.ofNanos(Math.min(nanos, POLL_INTERVAL.toNanos())));
+        }
+    }
+
+    /** Marks a safe point: ends the step if a stop was requested. */
+    void checkStop() {
+        if (isStopping && !defersStop) {
+            throw new Stopped();
+        }
+    }
+
+    /** Whether a stop was requested. */
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    /** While this is true, no point is safe. */
+    void deferStop(boolean defers) {
+        defersStop = defers;
+    }
+
+    /** Shows a difference that a person may accept, or that there is none any more. What the person said before it appeared does not count. */
+    void askPerson(Optional<Reason> difference) {
+        mayProceed &= progress.waitsForPerson;
+        progress.waitsForPerson = difference.isPresent();
+        progress.awaited = difference;
+    }
+
+    /** Returns whether a person has said to go on since the last call. */
+    boolean takeProceed() {
+        boolean said = mayProceed;
+        mayProceed = false;
+        return said;
+    }
+
+    /** Says that nothing keeps the step waiting any more. */
+    void clearComplaint() {
+        complaint = Optional.empty();
+    }
+
+    // ---- for the runner
+
+    void pump() {
+        driven.filter(work -> work.machine().send()).ifPresent(work -> {
+            driven = Optional.empty();
+            work.ended().complete(null);
+        });
+    }
+
+    void requestStop() {
+        isStopping = true;
+        driven.ifPresent(work -> work.machine().stop());
+        wakeUp.complete(null);
+    }
+
+    void proceed() {
+        mayProceed = true;
+        wakeUp.complete(null);
+    }
+
+    Optional<Reason> awaited() {
+        return progress.awaited.or(() -> complaint.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS));
+    }
+}

@@ -1,0 +1,70 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Reason;
+
+/** What a running step has done, checked and noted so far. The step writes it, and the runner reads it while the step waits. */
+public final class StepProgress {
+    int doneSlots;
+    long movedKeys;
+    long expectedKeys;
+    long foundKeys;
+    double travelling;
+    boolean waitsForPerson;
+    Optional<Reason> awaited = Optional.empty();
+    List<Verification> verifications = List.of();
+    final List<MoveCheck> checks = new ArrayList<>();
+    final List<OperationEvent.Noted> notes = new ArrayList<>();
+
+    /** Slots that are with their new owner. */
+    public int doneSlots() {
+        return doneSlots;
+    }
+
+    /** Keys that have moved. An estimate while {@link #travelling} is above 0. */
+    public long movedKeys() {
+        return movedKeys;
+    }
+
+    /** How many keys will have moved in the end; 0 where slots tell how far the step is. */
+    public long expectedKeys() {
+        return expectedKeys;
+    }
+
+    /** Keys that were where they should go, so that they did not have to be moved. */
+    public long foundKeys() {
+        return foundKeys;
+    }
+
+    /** An estimate of how many slots' worth of keys the servers have sent by themselves, while no slot has changed its owner. */
+    public double travelling() {
+        return travelling;
+    }
+
+    /** Whether the step goes on only when a person says so. */
+    public boolean waitsForPerson() {
+        return waitsForPerson;
+    }
+
+    /** What the step has checked itself. The runner also reads back the result of each step that moves no slots. */
+    public List<Verification> verifications() {
+        return verifications;
+    }
+
+    /** The checks that a later attempt should repeat. */
+    public List<MoveCheck> openChecks() {
+        return checks.stream().filter(MoveCheck::isWorthRepeating).toList();
+    }
+
+    /** Returns what the step has found out about servers since the last call, for the journal. */
+    public List<OperationEvent.Noted> takeNotes() {
+        List<OperationEvent.Noted> taken = List.copyOf(notes);
+        notes.clear();
+        return taken;
+    }
+}

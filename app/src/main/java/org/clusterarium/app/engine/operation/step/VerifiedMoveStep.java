@@ -1,0 +1,193 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import org.clusterarium.app.engine.operation.verify.FormatProbe;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * {@link PlanStep.MoveSlots} with its proof. The first move from one master to another tries a test key, and then moves a few keys alone. Only if they arrive do the
+ * others follow. The checks block, so they run in the background.
+ */
+final class VerifiedMoveStep implements Step {
+    private final StepContext context;
+    private final SlotMove move;
+    private final ServerReader reader;
+    private final List<Verification> results = new ArrayList<>();
+
+    /** What the moves from one master to another have in common. */
+    static final class Route {
+        /** Completes when the moves that began earlier have proven the route, or have given up. */
+        private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
+
+        private boolean isProven;
+        private boolean hasFailed;
+    }
+
+    VerifiedMoveStep(StepContext context, PlanStep.MoveSlots step) {
+        this.context = context;
+        move = step.move();
+        reader = new ServerReader(context.gateway(), context.routes(), StepTime.REAL);
+    }
+
+    private Step part(SlotSet slots) {
+        SlotMove part = new SlotMove(move.source(), move.target(), slots);
+        return isAtomic() ? new AtomicSlotMigrationStep(context, part) : new MigrateSlotsStep(context, part);
+    }
+
+    private boolean isAtomic() {
+        return context.capabilities().driver(move).isAtomic();
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        part(move.slots()).needs(rights);
+        rights.at(move.source(), "info", "cluster|countkeysinslot", "cluster|getkeysinslot", "type", "pttl")
+                .allDatabases(move.source())
+                .at(move.target(), "info", "cluster|countkeysinslot", "type")
+                .allDatabases(move.target())
+                .atEach(replicas(), "info");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Route route = context.route(move);
+        io.progress().verifications = results;
+        try {
+            SlotSet rest = move.slots().minus(prove(io, route));
+            if (!rest.isEmpty()) {
+                moveAndCheck(io, rest);
+            }
+        } catch (IllegalStateException | MalformedReplyException failed) {
+            route.hasFailed = true;
+            throw failed;
+        }
+    }
+
+    /** Moves the first keys of a route alone, while the other moves of the route wait. Returns the slots that it has moved. */
+    private SlotSet prove(StepIo io, Route route) {
+        CompletableFuture<Void> earlier = route.turn;
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        route.turn = own;
+        try {
+            io.await(earlier);
+            if (route.hasFailed) {
+                throw new StepIo.Stopped();
+            }
+            Optional<MoveCheck> withKeys = route.isProven
+                    ? Optional.empty()
+                    : io.inBackground(() -> Optional.of(check(move.slots())).filter(MoveCheck::mayHaveKeys));
+            if (withKeys.isEmpty()) {
+                return SlotSet.EMPTY;
+            }
+            // it stays so if this move is stopped
+            route.hasFailed = true;
+            requireNone(io.inBackground(this::probe));
+            SlotSet first = io.inBackground(withKeys.get()::firstPart);
+            moveAndCheck(io, first);
+            route.hasFailed = false;
+            route.isProven = true;
+            return first;
+        } finally {
+            own.complete(null);
+        }
+    }
+
+    private MoveCheck check(SlotSet slots) {
+        return new MoveCheck(
+                reader,
+                new SlotMove(move.source(), move.target(), slots),
+                context.capabilities().databases());
+    }
+
+    /** Returns why the target does not take a test key. Blocks. */
+    private Optional<Reason> probe() {
+        return context.capabilities()
+                .format(move.source())
+                .known()
+                .flatMap(format -> new FormatProbe(reader, move)
+                        .refusal(
+                                format.written(),
+                                isAtomic() ? "RESTORE" : "RESTORE-ASKING",
+                                replicas(),
+                                context.behind));
+    }
+
+    private List<NodeId> replicas() {
+        return context.replicasOf(move.target());
+    }
+
+    /** The keys are also checked after a move that has stopped or failed. */
+    private void moveAndCheck(StepIo io, SlotSet slots) {
+        MoveCheck check = io.inBackground(() -> {
+            MoveCheck begun = check(slots);
+            begun.begin(replicas(), context.behind);
+            return begun;
+        });
+        requireNone(Verification.firstFailure(note(io.inBackground(() -> evictions(check)))));
+        Optional<RuntimeException> unfinished = move(io, slots);
+        List<Verification> found = io.inBackground(() -> check.after(unfinished.isEmpty()));
+        io.progress().checks.add(check);
+        List<Verification> evicted = note(io.inBackground(() -> evictions(check)));
+        note(found);
+        // an eviction explains missing keys and a full memory, so it is named first
+        requireNone(Verification.firstFailure(evicted)
+                .or(() -> unfinished
+                        .filter(end -> !(end instanceof StepIo.Stopped))
+                        .map(Reason::of))
+                .or(() -> Verification.firstFailure(found)));
+        if (unfinished.isPresent()) {
+            throw unfinished.get();
+        }
+    }
+
+    /** Returns the stop or the failure by which the move has ended early. */
+    private Optional<RuntimeException> move(StepIo io, SlotSet slots) {
+        try {
+            io.checkStop();
+            part(slots).run(io);
+            return Optional.empty();
+        } catch (StepIo.Stopped | IllegalStateException | MalformedReplyException end) {
+            return Optional.of(end);
+        } finally {
+            io.progress().travelling = 0;
+            io.clearComplaint();
+        }
+    }
+
+    /** A user who has seen the preview knows that a full cache evicts keys. The move then goes on, but its result is not verified. */
+    private List<Verification> evictions(MoveCheck check) {
+        if (!check.mayHaveKeys()) {
+            return List.of();
+        }
+        boolean isExpected = context.options().accepted().contains(PlanObstacle.TARGET_EVICTS)
+                && context.capabilities().isNearlyFull(move.target());
+        return context.targets.evictions(move.target()).stream()
+                .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
+                .toList();
+    }
+
+    private List<Verification> note(List<Verification> found) {
+        results.addAll(found);
+        return found;
+    }
+
+    private static void requireNone(Optional<Reason> failure) {
+        if (failure.isPresent()) {
+            throw new RefusedException(failure.get());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationEvent.Noted;
+import org.clusterarium.model.operation.RestartCheck;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * {@link PlanStep.VerifyRestart}. While something differs it polls every second, so that it goes on by itself as soon as the difference is gone; a
+ * person can also accept it.
+ */
+final class VerifyRestartStep implements Step {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    ServerNotes.QUESTIONS.stream(), Stream.of(ServerQuery.VIEW))
+            .toList();
+
+    private final List<NodeId> nodes;
+    private final RestartCheck check;
+
+    /** The servers as they were at the last comparison. */
+    private final List<Noted> notes = new ArrayList<>();
+
+    /** Run ids of servers that were seen without data: a copy from their master hides that a moment later. */
+    private final Set<String> emptyRuns = new HashSet<>();
+
+    VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step) {
+        nodes = step.nodes();
+        check = new RestartCheck(context.notes(), step.version());
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        rights.atEach(nodes, "info");
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
+        Optional<Reason> difference = Optional.empty();
+        while (!io.takeProceed() || difference.isEmpty()) {
+            List<List<NodeReply>> replies = ServerNotes.ask(io, nodes, QUESTIONS);
+            Optional<Reason> absence = absence(io, replies);
+            if (absence.isEmpty()) {
+                difference = firstDifference(replies);
+            }
+            if (absence.isEmpty() && difference.isEmpty()) {
+                break;
+            } else if (difference.isEmpty()) {
+                deadline.retry(absence.get());
+            } else {
+                io.askPerson(difference);
+                io.sleep(POLL_INTERVAL);
+            }
+        }
+        // what differs and was accepted is expected of the next servers
+        io.progress().notes.addAll(notes);
+    }
+
+    /**
+     * Why the first server that has not loaded its data has not.
+     *
+     * @param replies of each node, the last of them its view
+     */
+    private Optional<Reason> absence(StepIo io, List<List<NodeReply>> replies) {
+        List<ClusterTopology> views = ServerQuery.views(
+                        replies.stream().map(List::getLast).toList())
+                .stream()
+                .map(NodeView::topology)
+                .filter(view -> view.has(Capability.BUS))
+                .toList();
+        AwaitReturnStep.requireSameIds(nodes, io.context(), views);
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i ->
+                        AwaitReturnStep.notLoaded(nodes.get(i), replies.get(i).getFirst()))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<Reason> firstDifference(List<List<NodeReply>> replies) {
+        List<Reason> found = new ArrayList<>();
+        notes.clear();
+        for (int i = 0; i < nodes.size(); i++) {
+            Noted now = ServerNotes.read(nodes.get(i), true, replies.get(i)).orElseThrow();
+            if (ServerNotes.startedEmpty(replies.get(i))) {
+                emptyRuns.add(now.runId());
+            }
+            notes.add(now);
+            found.addAll(check.differences(now, emptyRuns.contains(now.runId())));
+        }
+        return found.stream().findFirst();
+    }
+}

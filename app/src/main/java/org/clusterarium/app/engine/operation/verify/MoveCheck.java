@@ -1,0 +1,253 @@
+package org.clusterarium.app.engine.operation.verify;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proves that a move of slots has lost no key. Before the move it counts the keys and takes some names. Afterwards it counts again, looks the names up, and asks
+ * target and replicas whether they have refused anything. Every method blocks.
+ */
+public final class MoveCheck {
+    /** Slots whose keys are sampled, and names from all of them together. */
+    private static final int SAMPLED_SLOTS = 16;
+
+    private static final int SAMPLED_NAMES = 96;
+    /** The first part of a move ends with the slot that brings it to so many keys. */
+    private static final long FIRST_PART_KEYS = 50;
+
+    private final ServerReader reader;
+    private SlotMove move;
+    private final int databases;
+    private final Map<SlotPlace, Long> counts = new LinkedHashMap<>();
+    private KeySample sample = new KeySample(List.of());
+    private @Nullable RefusedCommands refusals;
+    private Set<NodeId> behind = new HashSet<>();
+    private List<Verification> latest = List.of();
+    private boolean wasComplete;
+    private long expiredBefore;
+    private Optional<Verification> unprepared = Optional.empty();
+
+    /**
+     * Counts the keys at the source.
+     *
+     * @param databases how many the nodes have
+     */
+    public MoveCheck(ServerReader reader, SlotMove move, int databases) {
+        this.reader = reader;
+        this.move = move;
+        this.databases = databases;
+        prepare(() -> counts.putAll(count(move.source(), move.slots())));
+    }
+
+    private void prepare(Runnable part) {
+        try {
+            part.run();
+        } catch (ServerReader.NoAnswer silence) {
+            unprepared = Optional.of(silence.result());
+        }
+    }
+
+    /** Whether the source had keys in these slots, or did not tell. */
+    public boolean mayHaveKeys() {
+        return !counts.isEmpty() || unprepared.isPresent();
+    }
+
+    /** The first slots that have some keys together: a move that loses keys must not lose many. All slots if the source does not count. */
+    public SlotSet firstPart() {
+        long keys = 0;
+        for (Map.Entry<SlotPlace, Long> place : counts.entrySet()) {
+            keys += place.getValue();
+            if (keys >= FIRST_PART_KEYS) {
+                return move.slots()
+                        .and(SlotSet.of(new SlotRange(0, place.getKey().slot())));
+            }
+        }
+        return move.slots();
+    }
+
+    /**
+     * Takes names of keys, and reads the counters. Call it just before the slots move.
+     *
+     * @param replicas of the target
+     * @param behind replicas that an earlier check has waited for in vain; the check adds to them
+     */
+    public void begin(List<NodeId> replicas, Set<NodeId> behind) {
+        this.behind = behind;
+        prepare(() -> {
+            refusals = new RefusedCommands(reader, move.target(), mayHaveKeys() ? replicas : List.of(), behind);
+            if (!counts.isEmpty()) {
+                expiredBefore = expired();
+                sample = takeSample();
+            }
+        });
+    }
+
+    /** Keys that have expired at both ends, in any slot. */
+    private long expired() {
+        return Stream.of(move.source(), move.target())
+                .map(node -> reader.info(reader.routes().addressOf(node)))
+                .mapToLong(info -> info.number("expired_keys").orElse(0))
+                .sum();
+    }
+
+    private KeySample takeSample() {
+        NodeAddress source = reader.routes().addressOf(move.source());
+        List<SlotPlace> filled = List.copyOf(counts.keySet());
+        int taken = Math.min(filled.size(), SAMPLED_SLOTS);
+        // keys of an open slot may be at either end already
+        SlotSet open = reader.itself(move.source()).markedSlots();
+        List<KeySample.Key> keys = new ArrayList<>();
+        IntStream.range(0, taken)
+                .mapToObj(i -> filled.get(i * filled.size() / taken))
+                .filter(place -> !open.contains(place.slot()))
+                .collect(Collectors.groupingBy(SlotPlace::database))
+                .forEach((database, places) -> {
+                    List<NodeCommand> lists = places.stream()
+                            .map(place -> place.list(SAMPLED_NAMES / taken))
+                            .toList();
+                    List<byte[]> names = reader.require(source, database, lists).stream()
+                            .flatMap(reply -> reply.texts().stream())
+                            .toList();
+                    keys.addAll(KeySample.describe(reader, source, database, names));
+                });
+        return new KeySample(keys);
+    }
+
+    /**
+     * Checks the slots that the target owns now.
+     *
+     * @param isComplete whether the step says that all slots have moved
+     */
+    public List<Verification> after(boolean isComplete) {
+        List<Verification> results = new ArrayList<>();
+        results.add(ServerReader.attempt(() -> {
+            ClusterNode target = reader.itself(move.target());
+            SlotSet arrived = move.slots().and(target.slots()).minus(target.markedSlots());
+            if (isComplete && !arrived.equals(move.slots())) {
+                return Verification.failed(PlanObstacle.NOT_CHANGED, move.target());
+            }
+            return arrived.isEmpty()
+                    ? Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L)
+                    : unprepared.orElseGet(() -> compareKeys(arrived));
+        }));
+        RefusedCommands counters = refusals;
+        if (counters != null && mayHaveKeys()) {
+            results.add(ServerReader.attempt(() -> counters.check(behind)
+                    .filter(any -> isComplete || hasBegunAtTarget())
+                    .orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
+        }
+        latest = results;
+        wasComplete = isComplete;
+        return results;
+    }
+
+    /** Whether a server was away or behind at the latest check. */
+    public boolean isWorthRepeating() {
+        return latest.stream().anyMatch(Verification::isWorthRepeating);
+    }
+
+    /** The master that got the slots. */
+    public NodeId target() {
+        return move.target();
+    }
+
+    /**
+     * Repeats those parts of {@link #after} for which a server was away or behind. Clients may have deleted keys since, so missing keys are only a doubt.
+     *
+     * @param target the master that has the place of the target now
+     * @param replicas of that master
+     * @param stillBehind as for {@link #begin}
+     * @return for each such part {@link Verification#repeated} and its new result
+     */
+    public List<Verification> again(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
+        behind = stillBehind;
+        if (!target.equals(move.target())) {
+            move = new SlotMove(move.source(), target, move.slots());
+            prepare(() -> refusals = new RefusedCommands(reader, target, replicas, behind));
+        }
+        List<Verification> earlier = latest;
+        List<Verification> now = after(wasComplete);
+        List<Integer> parts = IntStream.range(0, earlier.size())
+                .filter(part -> earlier.get(part).isWorthRepeating())
+                .boxed()
+                .toList();
+        return Stream.concat(
+                        parts.stream().map(earlier::get).map(Verification::repeated),
+                        parts.stream().map(now::get).map(MoveCheck::atMostDoubt))
+                .toList();
+    }
+
+    private static Verification atMostDoubt(Verification result) {
+        return result.outcome() == Verification.Outcome.FAILED
+                ? new Verification(Verification.Outcome.UNVERIFIED, result.what())
+                : result;
+    }
+
+    /** Valkey gives a migration up if its target refuses a command. The source then keeps all keys, so that refusal is no loss. */
+    private boolean hasBegunAtTarget() {
+        ClusterNode target = reader.itself(move.target());
+        return !move.slots().and(target.slots().plus(target.markedSlots())).isEmpty();
+    }
+
+    private Verification compareKeys(SlotSet arrived) {
+        long before = counts.entrySet().stream()
+                .filter(place -> arrived.contains(place.getKey().slot()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        if (before == 0) {
+            return Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L);
+        }
+        long now = count(move.target(), arrived).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        KeySample names = sample.in(arrived);
+        List<KeySample.Key> missing =
+                names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
+        return names.judge(missing, now + missing.size() / 2 < before)
+                .orElseGet(() -> now >= before || now + expired() - expiredBefore >= before
+                        ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
+                                names.keys().size())
+                        : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+    }
+
+    /** The places that have keys, in the order of their slots. */
+    private Map<SlotPlace, Long> count(NodeId node, SlotSet slots) {
+        int[] numbers = slots.stream().toArray();
+        List<NodeCommand> questions = IntStream.of(numbers)
+                .mapToObj(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
+                .toList();
+        Map<SlotPlace, Long> found =
+                new TreeMap<>(Comparator.comparingInt(SlotPlace::slot).thenComparingInt(SlotPlace::database));
+        for (int database = 0; database < databases; database++) {
+            List<NodeReply> replies = reader.require(reader.routes().addressOf(node), database, questions);
+            for (int i = 0; i < numbers.length; i++) {
+                if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
+                    found.put(new SlotPlace(numbers[i], database), keys.value());
+                }
+            }
+        }
+        return found;
+    }
+}

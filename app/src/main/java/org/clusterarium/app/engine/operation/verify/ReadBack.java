@@ -1,0 +1,194 @@
+package org.clusterarium.app.engine.operation.verify;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.operation.ServerFeatures;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Asks the servers for the result of a step that moves no slots. Many steps end only when they have seen their result; for these, it names what they saw. Create it
+ * before the step begins. Every method blocks.
+ */
+public final class ReadBack {
+    private static final int SAMPLED_NAMES = 200;
+    private static final Verification VIEWS = Verification.passed(PlanObstacle.CHECKED_VIEWS);
+    private static final Verification ROLES = Verification.passed(PlanObstacle.CHECKED_ROLES);
+
+    private final ServerReader reader;
+    private final ClusterTopology before;
+    private final PlanStep step;
+    private final SentinelReadBack sentinels;
+    private Supplier<Verification> imported = () -> VIEWS;
+
+    /** @param before the deployment when the operation began, or was resumed */
+    public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step) {
+        this.reader = reader;
+        this.before = before;
+        this.step = step;
+        sentinels = new SentinelReadBack(reader);
+        if (step instanceof PlanStep.ImportKeys keys) {
+            try {
+                KeySample sample = sampleOfSource(keys);
+                imported = () -> imported(keys, sample);
+            } catch (ServerReader.NoAnswer silence) {
+                imported = silence::result;
+            }
+        }
+    }
+
+    /**
+     * Call it when the step is complete.
+     *
+     * @param sentKeys how many keys the step has sent
+     */
+    public Verification check(long sentKeys) {
+        return ServerReader.attempt(() -> switch (step) {
+            case PlanStep.AddSlots _,
+                    PlanStep.ClaimSlots _,
+                    PlanStep.YieldSlots _,
+                    PlanStep.CloseSlots _,
+                    PlanStep.DeleteSlots _,
+                    PlanStep.Meet _,
+                    PlanStep.AwaitAgreement _,
+                    PlanStep.Forget _ -> VIEWS;
+            case PlanStep.Failover _,
+                    PlanStep.AwaitReplica _,
+                    PlanStep.AwaitReturn _,
+                    PlanStep.VerifyRestart _,
+                    PlanStep.AwaitClients _,
+                    PlanStep.HandOver _ -> ROLES;
+            case PlanStep.Shutdown _ -> Verification.passed(PlanObstacle.CHECKED_GONE);
+            case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(PlanObstacle.CHECKED_BACKUP);
+            case PlanStep.MoveKeys moved -> closed(moved.source(), moved.slots());
+            case PlanStep.DeleteCopies deleted -> closed(deleted.node(), deleted.slots());
+            case PlanStep.DropCopies dropped ->
+                shows(
+                        info(dropped.node()).keys() == 0,
+                        dropped.node(),
+                        Verification.passed(PlanObstacle.CHECKED_CLEAN));
+            case PlanStep.SetConfigEpoch epoch -> hasEpoch(epoch.node());
+            case PlanStep.Replicate replicate -> shows(follows(replicate), replicate.node(), ROLES);
+            case PlanStep.Detach detach ->
+                shows(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
+            case PlanStep.Reset reset -> shows(isReset(reset), reset.node(), VIEWS);
+            case PlanStep.CopyFunctions copy ->
+                shows(
+                        functions(copy.node())
+                                .entrySet()
+                                .containsAll(functions(copy.source()).entrySet()),
+                        copy.node(),
+                        Verification.passed(PlanObstacle.CHECKED_FUNCTIONS));
+            case PlanStep.Configure set -> setting(set.node(), set.parameter(), set.value());
+            case SentinelStep.Prefer prefer ->
+                setting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
+            case SentinelStep other -> sentinels.check(other);
+            case PlanStep.ImportKeys _ -> imported.get();
+            case PlanStep.RestoreData _ -> restored(sentKeys);
+            case PlanStep.MoveSlots _ -> throw new IllegalArgumentException("A move needs a MoveCheck");
+        });
+    }
+
+    private static Verification shows(boolean isChanged, NodeId node, Verification passed) {
+        return isChanged ? passed : Verification.failed(PlanObstacle.NOT_CHANGED, node);
+    }
+
+    private InfoReply info(NodeId node) {
+        return reader.info(reader.routes().addressOf(node));
+    }
+
+    private Verification closed(NodeId node, SlotSet slots) {
+        return shows(
+                reader.itself(node).markedSlots().and(slots).isEmpty(),
+                node,
+                Verification.passed(PlanObstacle.CHECKED_CLEAN));
+    }
+
+    /** A node that knows others refuses an epoch. The cluster then gives it one by itself, unless it becomes a replica. */
+    private Verification hasEpoch(NodeId node) {
+        ClusterTopology view = reader.view(node);
+        boolean hasEpoch = view.myself().filter(self -> self.configEpoch() > 0).isPresent();
+        return shows(hasEpoch || view.nodes().size() > 1, node, VIEWS);
+    }
+
+    private boolean follows(PlanStep.Replicate step) {
+        if (before.has(Capability.BUS)) {
+            return reader.itself(step.node()).masterId().equals(Optional.of(step.master()));
+        }
+        NodeReply info = reader.require(reader.routes().addressOf(step.node()), NodeCommand.of("INFO"));
+        return ServerRole.follows(NodeInfo.parse(info.exact()), reader.routes().addressOf(step.master()));
+    }
+
+    /** It may have joined another cluster since. */
+    private boolean isReset(PlanStep.Reset step) {
+        return reader.view(step.node()).nodes().stream()
+                .noneMatch(node -> node.has(NodeFlag.MYSELF)
+                        ? step.hard() && node.id().equals(step.node())
+                        : reader.routes().knows(node.id()));
+    }
+
+    private Map<String, String> functions(NodeId node) {
+        NodeAddress address = reader.routes().addressOf(node);
+        NodeReply reply =
+                reader.send(address, 0, List.of(ServerFeatures.LIBRARIES)).getFirst();
+        if (!reply.answered()) {
+            throw new ServerReader.NoAnswer(address, reply);
+        }
+        return ServerFeatures.libraries(reply);
+    }
+
+    /** Servers spell some values in their own way, so another text does not prove that the change has failed. */
+    private Verification setting(NodeId node, String parameter, String value) {
+        NodeReply reply = reader.require(reader.routes().addressOf(node), NodeCommand.of("CONFIG", "GET", parameter));
+        return ServerQuery.settings(List.of(reply)).values().stream().anyMatch(now -> ConfigValue.areSame(now, value))
+                ? Verification.passed(PlanObstacle.CHECKED_SETTINGS)
+                : Verification.unverified(PlanObstacle.CHECK_OTHER_VALUE, node, parameter);
+    }
+
+    private KeySample sampleOfSource(PlanStep.ImportKeys step) {
+        NodeCommand scan = NodeCommand.of("SCAN", "0", "COUNT", Integer.toString(SAMPLED_NAMES));
+        List<byte[]> names = reader.require(step.source(), step.database(), List.of(scan)).getFirst().items().stream()
+                .skip(1)
+                .flatMap(page -> page.texts().stream())
+                .toList();
+        return new KeySample(KeySample.describe(reader, step.source(), step.database(), names));
+    }
+
+    private Verification imported(PlanStep.ImportKeys step, KeySample sample) {
+        List<KeySample.Key> missing = before.owners().stream()
+                .flatMap(master -> sample
+                        .in(master.slots())
+                        .missingAt(reader, reader.routes().addressOf(master.id()), key -> step.into())
+                        .stream())
+                .toList();
+        return sample.judge(missing, true).orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long)
+                sample.keys().size()));
+    }
+
+    private Verification restored(long sentKeys) {
+        List<ClusterNode> masters = before.has(Capability.SLOTS) ? before.owners() : before.masters();
+        long keys =
+                masters.stream().mapToLong(master -> info(master.id()).keys()).sum();
+        return keys >= sentKeys
+                ? Verification.passed(PlanObstacle.CHECKED_RESTORE, sentKeys)
+                : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys);
+    }
+}

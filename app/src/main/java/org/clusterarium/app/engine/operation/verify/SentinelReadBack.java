@@ -1,0 +1,69 @@
+package org.clusterarium.app.engine.operation.verify;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.ConfigValue;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Asks a Sentinel for the result of a step. Create it before the step begins. Blocks. */
+final class SentinelReadBack {
+    private static final Verification PASSED = Verification.passed(PlanObstacle.CHECKED_SENTINELS);
+    /** A Sentinel reads its clock only ten times per second. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 500;
+
+    private final ServerReader reader;
+    private final long beganNanos = System.nanoTime();
+
+    SentinelReadBack(ServerReader reader) {
+        this.reader = reader;
+    }
+
+    /** @throws ServerReader.NoAnswer if the Sentinel does not tell */
+    Verification check(SentinelStep step) {
+        return switch (step) {
+            case SentinelStep.FailOver _, SentinelStep.Restart _, SentinelStep.Prefer _ -> PASSED;
+            case SentinelStep.Monitor added ->
+                shows(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
+            case SentinelStep.Remove removed ->
+                shows(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
+            case SentinelStep.Reset reset -> shows(wasReset(reset), reset.sentinel());
+            case SentinelStep.Set set ->
+                field(set.sentinel(), set.name(), set.option())
+                        .filter(value -> ConfigValue.areSame(value, set.value()))
+                        .map(same -> PASSED)
+                        .orElse(Verification.unverified(
+                                PlanObstacle.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
+        };
+    }
+
+    private static Verification shows(boolean isChanged, NodeAddress sentinel) {
+        return isChanged ? PASSED : Verification.failed(PlanObstacle.NOT_CHANGED, sentinel.hostAndPort());
+    }
+
+    /** A reset makes the Sentinel forget since when the master has its role. */
+    private boolean wasReset(SentinelStep.Reset step) {
+        Optional<String> age = field(step.sentinel(), step.name(), "role-reported-time");
+        long stepMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+        return age.filter(millis ->
+                        millis.matches("[0-9]{1,18}") && Long.parseLong(millis) <= stepMillis + CLOCK_TOLERANCE_MILLIS)
+                .isPresent();
+    }
+
+    private Optional<String> field(NodeAddress sentinel, String name, String field) {
+        return master(sentinel, name).map(fields -> fields.get(field)).flatMap(NodeReply::text);
+    }
+
+    private Optional<Map<String, NodeReply>> master(NodeAddress sentinel, String name) {
+        return reader.require(sentinel, NodeCommand.of("SENTINEL", "MASTERS")).items().stream()
+                .map(NodeReply::fields)
+                .filter(fields ->
+                        fields.getOrDefault("name", new NodeReply.Nil()).exact().equals(name))
+                .findFirst();
+    }
+}

@@ -1,0 +1,311 @@
+package org.clusterarium.app.engine.session;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.survey.Inspector;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.monitor.survey.Survey;
+import org.clusterarium.app.engine.monitor.survey.Survey.MappedSurvey;
+import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader;
+import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.views.words.TroubleWords;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open connection to a deployment, and what its nodes answered when they were asked last. All methods block.
+ *
+ * @param gateway that the owner of the connection closes
+ * @param answers of every node that gave one
+ * @param troubles of those that did not
+ * @param troublesNow the same at any later time, of all servers
+ * @param watching the Sentinels, if there are any
+ */
+public record Connection(
+        ServerGateway gateway,
+        SecretSupplier secrets,
+        List<NodeObservation> answers,
+        List<Trouble> troubles,
+        Supplier<List<Trouble>> troublesNow,
+        SentinelLookup watching) {
+    /** Nodes need a moment to learn of a change. Only a problem that lasts longer counts. */
+    public static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Between two surveys that wait for this. */
+    public static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    /** What each node says of its deployment, that of the most knowledgeable one first; if none answers, what Sentinels say. */
+    public List<NodeView> views() {
+        return answers.isEmpty() ? SentinelViews.of(watching.known()) : MemberViews.of(answers);
+    }
+
+    /** What the Sentinels say that watch the masters. */
+    public SentinelReports sentinels() {
+        return watching.watching(answers);
+    }
+
+    /** Asks the same nodes and Sentinels once more. */
+    public Connection again() {
+        if (!watching.known().isEmpty()) {
+            watching.again();
+        }
+        return with(List.of());
+    }
+
+    /** Asks the known nodes again, and also these further nodes. */
+    public Connection with(List<NodeAddress> more) {
+        return of(Stream.of(
+                        answers.stream().map(NodeObservation::address),
+                        more.stream(),
+                        // servers that gave no answer get another chance
+                        troubles.stream().map(Trouble::node))
+                .flatMap(one -> one)
+                .distinct()
+                .toList());
+    }
+
+    /** Asks another server, and those that it knows. */
+    public Connection at(NodeAddress server) {
+        return of(List.of(server));
+    }
+
+    /** Also finds nodes that no longer answer. */
+    private Connection of(List<NodeAddress> nodes) {
+        List<NodeObservation> told = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
+        MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
+        return new Connection(
+                gateway,
+                secrets,
+                NodeObservation.inGroups(told, watching.known()),
+                survey.missed(troublesNow.get(), nodes),
+                troublesNow,
+                watching);
+    }
+
+    /** Nodes that answered, but belong to another cluster, or to none. */
+    public List<NodeObservation> strangers() {
+        return MemberViews.ofOthers(answers);
+    }
+
+    /** @throws RefusedException naming a node of each if the seeds lead to several clusters: one of them would be left out without a word */
+    public void requireOneCluster() {
+        List<NodeObservation> others = strangers();
+        if (!others.isEmpty()) {
+            String ours = answers.stream()
+                    .filter(answer -> !others.contains(answer))
+                    .findFirst()
+                    .map(answer -> answer.address().hostAndPort())
+                    .orElse("");
+            throw new RefusedException(
+                    PlanObstacle.SEVERAL_CLUSTERS,
+                    ours + ", " + others.get(0).address().hostAndPort());
+        }
+    }
+
+    /** Asks the same nodes for their configuration, and for what their slots hold. */
+    public ClusterSurvey survey(Set<Measure> measures) {
+        LongSupplier now = WallClock::micros;
+        if (answers.isEmpty() && !views().isEmpty()) {
+            return new ClusterSurvey(
+                            now.getAsLong(),
+                            ClusterObservation.of(views()),
+                            ClusterPicture.of(MergedView.of(views())),
+                            SlotHoldings.NONE,
+                            troubles)
+                    .with(sentinels());
+        }
+        return new Inspector(gateway.forPolling(), gateway.routes(), now)
+                .watchedBy(sentinels())
+                .of(answers, Map.of(), measures);
+    }
+
+    /** The views of all nodes, merged. */
+    public ClusterTopology topology() {
+        return MergedView.of(views());
+    }
+
+    /** The addresses of the nodes that answered. */
+    public List<NodeAddress> addresses() {
+        return answers.stream().map(NodeObservation::address).toList();
+    }
+
+    public NodeReply ask(NodeAddress node, String name, String... arguments) {
+        return gateway.forPolling().ask(node, NodeCommand.of(name, arguments));
+    }
+
+    public StoredFactsReader storedFacts(KnownServers known) {
+        return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known);
+    }
+
+    /** @param folder for copies of data */
+    public OperationContext context(Path folder) {
+        return new OperationContext(gateway.forSteps(), secrets, gateway, folder);
+    }
+
+    /** Why nodes do not answer, and what to do, in sentences. */
+    public List<String> troubleTexts() {
+        return troubles.stream()
+                .map(trouble -> new TroubleWords(Locale.ENGLISH).whole(trouble))
+                .toList();
+    }
+
+    /** The text with addresses in the place of node ids. */
+    public String withAddresses(String text) {
+        return answers.isEmpty() ? text : new PlainNames(topology(), List.of()).in(text);
+    }
+
+    /**
+     * Finds the node that the user names by the beginning of its id, or by an address. If no node announces this address, the server there is asked for its id.
+     *
+     * @throws RefusedException unless exactly one node is meant
+     */
+    public NodeId node(String text, ClusterTopology now) {
+        AddressMap routes = gateway.routes();
+        String place = address(text).map(NodeAddress::hostAndPort).orElse("");
+        List<NodeId> found = now.nodes().stream()
+                .filter(node -> node.address().hostAndPort().equals(place)
+                        || routes.reachable(node.id(), node.address())
+                                .hostAndPort()
+                                .equals(place)
+                        || new NodeAddress(node.hostname(), node.address().port(), 0)
+                                .hostAndPort()
+                                .equals(place)
+                        || !text.isEmpty() && node.id().value().startsWith(text))
+                .map(ClusterNode::id)
+                .toList();
+        if (found.size() > 1) {
+            throw new RefusedException(PlanObstacle.NAME_AMBIGUOUS, text);
+        }
+        return found.stream()
+                .findFirst()
+                .or(() -> idAt(text).filter(id -> now.node(id).isPresent()))
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NAME_UNKNOWN, text));
+    }
+
+    /** Empty if the text is no address with a port. */
+    private static Optional<NodeAddress> address(String text) {
+        try {
+            return text.indexOf(':') < 0
+                    ? Optional.empty()
+                    : SeedText.parse(text).seeds().stream().findFirst();
+        } catch (IllegalArgumentException noAddress) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<NodeId> idAt(String text) {
+        NodeReader reader =
+                new NodeReader(gateway.forPolling(), WallClock::micros, new ReaderContext(gateway.routes()::announced));
+        return address(text)
+                .flatMap(address -> reader.read(address, Optional.empty())
+                        .toCompletableFuture()
+                        .join())
+                .flatMap(this::known);
+    }
+
+    /** Servers outside a cluster have no ids of their own, but every process has one. */
+    private Optional<NodeId> known(NodeObservation there) {
+        return there.shape().has(Capability.BUS)
+                ? there.id()
+                : answers.stream()
+                        .filter(answer ->
+                                !answer.runId().isEmpty() && answer.runId().equals(there.runId()))
+                        .findFirst()
+                        .flatMap(NodeObservation::id);
+    }
+
+    /** The Sentinels of a deployment, which are asked only if needed. Blocks. */
+    public static final class SentinelLookup {
+        private final ServerGateway gateway;
+        private final Optional<NodeSecret> login;
+        private final List<NodeAddress> seeds;
+        private SentinelReports reports = SentinelReports.EMPTY;
+        private @Nullable SentinelSurvey survey;
+        private boolean isDone;
+
+        /** @param login of the Sentinels, if they have one of their own */
+        SentinelLookup(ServerGateway gateway, Optional<NodeSecret> login, List<NodeAddress> seeds) {
+            this.gateway = gateway;
+            this.login = login;
+            this.seeds = seeds;
+        }
+
+        private SentinelSurvey survey() {
+            if (survey == null) {
+                survey = new SentinelSurvey(gateway, gateway::routes, login, WallClock::micros);
+            }
+            return survey;
+        }
+
+        /** What is known without further questions. */
+        SentinelReports known() {
+            return reports;
+        }
+
+        /** Takes the seeds for Sentinels; nothing if none of them is one. */
+        public SentinelReports ofSeeds() {
+            reports = survey().of(seeds, reports);
+            return reports;
+        }
+
+        /** Those that watch the servers that answered; nodes of a cluster need none. */
+        SentinelReports watching(List<NodeObservation> servers) {
+            boolean canBe = servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
+            if (!isDone && canBe) {
+                isDone = true;
+                List<NodeAddress> addresses =
+                        servers.stream().map(NodeObservation::address).toList();
+                if (reports.isEmpty()) {
+                    reports = survey().around(addresses, reports);
+                } else {
+                    List<NodeAddress> more = survey().unlisted(addresses, reports);
+                    reports = more.isEmpty() ? reports : survey().of(more, reports);
+                }
+            }
+            return reports;
+        }
+
+        /** Asks them once more. */
+        SentinelReports again() {
+            reports = survey().of(List.of(), reports);
+            return reports;
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package org.clusterarium.app.engine.session;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Consumer;
+import org.clusterarium.app.engine.connect.AuditLog;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.SshTunnel;
+import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.storage.Keychain;
+import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.text.OperatingSystem;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a command gets from its process, and what follows from that: folders, saved connections, passwords and the audit log.
+ *
+ * @param variables of the environment
+ * @param in what the user types
+ * @param border of the only lab whose servers may be reached; empty for all servers
+ */
+public record Environment(
+        Properties properties, Map<String, String> variables, InputStream in, Optional<LabBorder> border) {
+    /** Environment variable with the password, as redis-cli names it. */
+    public static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
+    /** The variable with the password of a server outside the deployment. */
+    public static final String OTHER_PASSWORD_VARIABLE = "CLUSTERARIUM_FROM_AUTH";
+    /** The variable with the password of Sentinels that have one of their own. */
+    public static final String SENTINEL_PASSWORD_VARIABLE = "CLUSTERARIUM_SENTINEL_AUTH";
+    /** The variable with the password of the SSH server, or of the key file. */
+    public static final String SSH_PASSWORD_VARIABLE = "CLUSTERARIUM_SSH_PASSWORD";
+
+    /** Variable that names the folder of the settings. The system property {@code clusterarium.config.dir} wins over it. */
+    public static final String CONFIG_VARIABLE = "CLUSTERARIUM_CONFIG_DIR";
+
+    /** The variable that names the folder of audit log, journals and history. The property {@code clusterarium.state.dir} does the same. */
+    public static final String STATE_VARIABLE = "CLUSTERARIUM_STATE_DIR";
+
+    public Environment(Properties properties, Map<String, String> variables, InputStream in) {
+        this(properties, variables, in, Optional.empty());
+    }
+
+    /** @throws IllegalArgumentException if no connection of the name is saved, or a server may not be reached */
+    public ConnectionSettings settings(ConnectionRequest request) {
+        if (border.isPresent()) {
+            request.seeds().forEach(border.get()::require);
+        }
+        if (request.saved().isEmpty()) {
+            return request.settings();
+        }
+        String name = request.saved().get();
+        ConnectionSettings saved = saved().stream()
+                .filter(connection -> connection.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No connection is saved as " + name));
+        ConnectionSettings given = request.settings();
+        TlsSettings tls = given.tls().enabled() ? given.tls() : saved.tls();
+        return new ConnectionSettings(
+                saved.name(),
+                saved.label(),
+                request.seeds().isEmpty() ? saved.seeds() : request.seeds(),
+                given.user().isEmpty() ? saved.user() : given.user(),
+                tls,
+                given.ssh().enabled() ? given.ssh() : saved.ssh(),
+                saved.addressMap().with(given.addressMap().entries()),
+                saved.lastKnown(),
+                saved.allowance(),
+                saved.listing());
+    }
+
+    /** What dies together with the server at this address. The hosts of a lab may share an IP address. */
+    public String hostOf(NodeAddress server) {
+        return border.map(lab -> lab.hostOf(server)).orElse(server.host());
+    }
+
+    /** The connections that the window has saved. */
+    public List<ConnectionSettings> saved() {
+        return new SettingsFile(settingsFile())
+                .connections(
+                        problem -> LoggerFactory.getLogger(Environment.class).warn("{}", problem));
+    }
+
+    /** A connection that is only named has its own label, as in the window; addresses have those of all connections that lead there. */
+    ProductionGuard guard(ConnectionRequest request, ConnectionSettings settings, String confirmation) {
+        return new ProductionGuard(settings, request.seeds().isEmpty() ? List.of() : saved(), confirmation);
+    }
+
+    /** The password from file, terminal, environment or keychain, in this order; none if there is none. */
+    public SecretSupplier secrets(ConnectionRequest request, ConnectionSettings settings) throws IOException {
+        Optional<NodeSecret> own = NodeSecret.given(settings.user(), password(request));
+        Optional<String> address =
+                request.other().flatMap(ConnectionRequest.OtherServer::address).map(NodeAddress::hostAndPort);
+        if (address.isEmpty()) {
+            return node -> own;
+        }
+        Optional<NodeSecret> ofOther = otherSecret(request);
+        return node -> node.hostAndPort().equals(address.get()) ? ofOther : own;
+    }
+
+    /** The login of the server outside the deployment; empty if none was given. */
+    private Optional<NodeSecret> otherSecret(ConnectionRequest request) throws IOException {
+        if (request.other().isEmpty()) {
+            return Optional.empty();
+        }
+        ConnectionRequest.OtherServer other = request.other().get();
+        return NodeSecret.given(other.user(), given(other.passwordFile(), other.ask(), OTHER_PASSWORD_VARIABLE));
+    }
+
+    /** Logs in at the server from which a plan imports keys, if the user gave a login for it. */
+    public void logInAtSource(Connection connection, ConnectionRequest request, Plan plan) throws IOException {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.ImportKeys keys) {
+                otherSecret(request)
+                        .ifPresent(secret -> connection.gateway().logIn(keys.source(), Optional.of(secret)));
+                return;
+            }
+        }
+    }
+
+    /** The login of Sentinels that have one of their own; empty if none was given. */
+    public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
+        return NodeSecret.given(
+                request.sentinels().user(),
+                given(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
+                        .or(() -> request.saved()
+                                .flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SENTINELS))));
+    }
+
+    private Optional<char[]> password(ConnectionRequest request) throws IOException {
+        return given(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
+                .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS)));
+    }
+
+    /** Those in the environment. */
+    public Secrets secrets() {
+        return new Secrets(
+                variable(PASSWORD_VARIABLE), variable(SSH_PASSWORD_VARIABLE), variable(SENTINEL_PASSWORD_VARIABLE));
+    }
+
+    private Optional<char[]> variable(String name) {
+        return Optional.ofNullable(variables.get(name))
+                .filter(value -> !value.isEmpty())
+                .map(String::toCharArray);
+    }
+
+    private Optional<char[]> given(Optional<Path> file, boolean ask, String name) throws IOException {
+        if (file.isPresent()) {
+            try (BufferedReader lines = Files.newBufferedReader(file.get())) {
+                @Nullable String line = lines.readLine();
+                return Optional.of(line == null ? new char[0] : line.toCharArray());
+            }
+        }
+        if (ask) {
+            java.io.Console console = System.console();
+            if (console == null) {
+                throw new IOException("There is no terminal to ask for the password; use " + name + " or a file");
+            }
+            return Optional.ofNullable(console.readPassword("Please input password: "));
+        }
+        return variable(name);
+    }
+
+    public Tunnel tunnel(ConnectionSettings settings) {
+        if (border.isPresent()) {
+            return border.get().tunnel();
+        }
+        return settings.ssh().enabled() ? ssh(settings.ssh(), settings.name()) : Tunnel.NONE;
+    }
+
+    /** @param name of the connection whose password may be in the keychain */
+    public SshTunnel ssh(SshSettings server, String name) {
+        return new SshTunnel(
+                server,
+                () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Keychain.Purpose.SSH)));
+    }
+
+    /** It need not exist. */
+    public Path settingsFile() {
+        String folder = properties.getProperty("clusterarium.config.dir", variables.getOrDefault(CONFIG_VARIABLE, ""));
+        return (folder.isBlank() ? UserFolders.of(properties, variables).config() : Path.of(folder))
+                .resolve("settings.json");
+    }
+
+    public Path stateFolder() {
+        String folder = properties.getProperty("clusterarium.state.dir", variables.getOrDefault(STATE_VARIABLE, ""));
+        return folder.isBlank() ? UserFolders.of(properties, variables).state() : Path.of(folder);
+    }
+
+    public OperatingSystem system() {
+        return OperatingSystem.of(properties);
+    }
+
+    private Path ownFolder(String name) {
+        return OwnerOnly.closed(stateFolder().resolve(name));
+    }
+
+    /** Where the journals of operations are; it need not exist. */
+    public Path journals() {
+        // an earlier version may have left both folders open to other users
+        backups();
+        return ownFolder("operations");
+    }
+
+    /** @param warnings gets a line for each journal that cannot be read */
+    public OperationJournals journals(Consumer<String> warnings) {
+        return new OperationJournals(journals(), warnings);
+    }
+
+    /** Where operations save copies of data; it need not exist. */
+    public Path backups() {
+        return ownFolder("backups");
+    }
+
+    /** Where migrations keep their records and the data on their way; it need not exist. */
+    public Path migrations() {
+        return ownFolder("migrations");
+    }
+
+    /** Whether the environment has a password for a server outside the deployment. */
+    public boolean hasOtherPassword() {
+        return variable(OTHER_PASSWORD_VARIABLE).isPresent();
+    }
+
+    /** Returns a copy for the source of a migration, whose password is in {@link #OTHER_PASSWORD_VARIABLE}. */
+    public Environment forSource() {
+        Map<String, String> changed = new HashMap<>(variables);
+        changed.put(PASSWORD_VARIABLE, variables.getOrDefault(OTHER_PASSWORD_VARIABLE, ""));
+        return new Environment(properties, changed, in, border);
+    }
+
+    /** Returns a copy that has these passwords, and takes none from the environment. */
+    public Environment with(Secrets secrets) {
+        Map<String, String> changed = new HashMap<>(variables);
+        Map.of(
+                        PASSWORD_VARIABLE,
+                        secrets.servers(),
+                        SSH_PASSWORD_VARIABLE,
+                        secrets.ssh(),
+                        SENTINEL_PASSWORD_VARIABLE,
+                        secrets.sentinels())
+                .forEach((name, secret) ->
+                        changed.put(name, secret.map(String::new).orElse("")));
+        return new Environment(properties, changed, in, border);
+    }
+
+    /** Which servers outside clusters belong together. */
+    public KnownServers knownServers() {
+        return KnownServers.in(stateFolder());
+    }
+
+    /** Where it is kept what happened to the servers of each connection. */
+    public Path events() {
+        return ownFolder("events");
+    }
+
+    /** The file with the history of all deployments; it need not exist. */
+    public Path history() {
+        return ownFolder("history").resolve("history.sqlite");
+    }
+
+    public AuditLog audit(ConnectionSettings settings) {
+        Path folder = ownFolder("audit");
+        return new AuditLog(folder, settings, properties.getProperty("user.name", "?"), Clock.systemUTC());
+    }
+}

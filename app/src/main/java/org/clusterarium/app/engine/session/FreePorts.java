@@ -1,0 +1,63 @@
+package org.clusterarium.app.engine.session;
+
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.clusterarium.app.engine.monitor.lab.LabSession;
+import org.clusterarium.app.engine.operation.run.OperationService;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.lab.LabStartException;
+
+/** Starts a lab on the ports that were asked for, or, where those are taken, on free ones. */
+public final class FreePorts {
+    private FreePorts() {}
+
+    /** Starts a lab of any kind. */
+    @FunctionalInterface
+    public interface Starter<L> {
+        L start(LabOptions options) throws LabStartException;
+    }
+
+    /**
+     * Starts a lab and watches it.
+     *
+     * @param elsewhere told the first port when it is not the one asked for
+     * @throws LabStartException if it starts nowhere; the reason is that of the ports asked for
+     */
+    public static LabSession start(String name, LabOptions wanted, IntConsumer elsewhere) throws LabStartException {
+        LabSession session =
+                start(wanted, options -> LabSession.start(name, options, Optional.of(OperationService::onLab)));
+        int port = session.addresses().getFirst().port();
+        if (isElsewhere(wanted, port)) {
+            // an earlier notice would be gone before the user sees the lab
+            session.cluster().onceSeen(() -> elsewhere.accept(port));
+        }
+        return session;
+    }
+
+    /** @throws LabStartException if it starts nowhere; the reason is that of the ports asked for */
+    public static <L> L start(LabOptions wanted, Starter<L> starter) throws LabStartException {
+        try {
+            return starter.start(wanted);
+        } catch (LabStartException refused) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw refused;
+            }
+            try {
+                return starter.start(wanted.onFreePorts());
+            } catch (LabStartException alsoRefused) {
+                refused.addSuppressed(alsoRefused);
+                throw refused;
+            }
+        }
+    }
+
+    /** Whether a lab whose first node has this port got other ports than it asked for. */
+    public static boolean isElsewhere(LabOptions wanted, int firstPort) {
+        return wanted.basePort() != 0 && wanted.basePort() != firstPort;
+    }
+
+    /** What commands print if a lab has other ports than it asked for. */
+    public static String notice(LabOptions wanted, int firstPort) {
+        return "Ports from " + wanted.basePort() + " are in use. The lab uses ports from " + firstPort + ".";
+    }
+}

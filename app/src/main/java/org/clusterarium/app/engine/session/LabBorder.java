@@ -1,0 +1,67 @@
+package org.clusterarium.app.engine.session;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.monitor.lab.LabTunnel;
+import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.TroubleWords;
+
+/**
+ * Keeps commands that strangers wrote within one lab. {@link #tunnel()} refuses each connection to another server, and the nodes of the lab refuse theirs. What is
+ * required here only says so earlier and in words.
+ */
+public final class LabBorder {
+    private final Lab lab;
+
+    /** Closes the border for as long as the lab lives. */
+    public LabBorder(Lab lab) {
+        this.lab = lab;
+        lab.closeBorder();
+    }
+
+    /** The only way for such commands. */
+    public Tunnel tunnel() {
+        return new LabTunnel(lab);
+    }
+
+    /** The name of the host on which a server of the lab runs. */
+    String hostOf(NodeAddress server) {
+        return LabNode.hostAt(lab.nodes(), server);
+    }
+
+    /** @throws IllegalArgumentException if the server is not of the lab */
+    public void require(NodeAddress server) {
+        if (lab.reach(server) == Lab.Reach.OUTSIDE) {
+            throw new IllegalArgumentException(
+                    new TroubleWords(Locale.ENGLISH).whole(new Trouble(server, TroubleKind.OUTSIDE_LAB, "", 0)));
+        }
+    }
+
+    /** @throws IllegalArgumentException if the command tells a node to connect to a server that is not of the lab */
+    public void require(NodeCommand command) {
+        named(command).ifPresent(this::require);
+    }
+
+    /** The server that a command tells another one to connect to. */
+    private static Optional<NodeAddress> named(NodeCommand command) {
+        return switch (command.words()) {
+            case "MIGRATE", "REPLICAOF", "SLAVEOF" -> at(command, 1);
+            case "FAILOVER", "CLUSTER MEET" -> at(command, 2);
+            case "SENTINEL MONITOR" -> at(command, 3);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<NodeAddress> at(NodeCommand command, int host) {
+        boolean isNamed = command.size() > host + 1 && command.text(host + 1).matches("[0-9]{1,5}");
+        return isNamed
+                ? Optional.of(new NodeAddress(command.text(host), Integer.parseInt(command.text(host + 1)), 0))
+                : Optional.empty();
+    }
+}

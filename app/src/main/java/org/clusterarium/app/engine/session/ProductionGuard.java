@@ -1,0 +1,64 @@
+package org.clusterarium.app.engine.session;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks for the typed name of production before it is changed, also where it is reached by an address and not by its saved name.
+ *
+ * @param target how the servers are reached, with the label of the saved connection that was named
+ * @param others saved connections whose labels hold as well if they lead to the same servers
+ * @param confirmation typed name, empty for none
+ */
+public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings> others, String confirmation) {
+    /** Before any question: the person should not type a password first. */
+    public void requireForSeeds() {
+        require(target.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.toSet()));
+    }
+
+    /**
+     * Several connections may lead to the same production: the name of any will do.
+     *
+     * @param places of the servers, as {@code host:port}
+     * @throws IllegalStateException if a name is needed and not typed
+     */
+    public void require(Set<String> places) {
+        List<String> names = Stream.concat(Stream.of(target), others.stream().filter(other -> leadsTo(other, places)))
+                .filter(connection -> connection.label() == ConnectionLabel.PROD)
+                .map(ConnectionSettings::name)
+                .toList();
+        if (!names.isEmpty() && !names.contains(confirmation)) {
+            throw new IllegalStateException("These servers are saved as " + names.get(0)
+                    + ", which is labelled PROD: --confirm must repeat this name; nothing was changed.");
+        }
+    }
+
+    /**
+     * The saved connection that leads to these servers, for the audit log: the one with the strictest label, and of several the one whose name was typed.
+     * The target itself if none does.
+     *
+     * @param places of the servers, as {@code host:port}
+     */
+    public ConnectionSettings recognised(Set<String> places) {
+        return Stream.concat(others.stream().filter(other -> leadsTo(other, places)), Stream.of(target))
+                .sorted(Comparator.comparing(ConnectionSettings::label)
+                        .reversed()
+                        .thenComparing(connection -> !connection.name().equals(confirmation)))
+                .findFirst()
+                .orElse(target);
+    }
+
+    /** Behind another SSH server a loopback address is another machine. */
+    private boolean leadsTo(ConnectionSettings other, Set<String> places) {
+        boolean sameMachine = other.ssh().host().equals(target.ssh().host());
+        return Stream.concat(other.seeds().stream(), other.lastKnown().stream())
+                .filter(address -> sameMachine || !NodeAddress.isLoopback(address.host()))
+                .anyMatch(address -> places.contains(address.hostAndPort()));
+    }
+}

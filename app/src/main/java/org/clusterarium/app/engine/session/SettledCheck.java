@@ -1,0 +1,88 @@
+package org.clusterarium.app.engine.session;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerFinding;
+import org.clusterarium.model.health.HealthEvidence;
+import org.clusterarium.model.health.HealthRules;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.SentinelReports;
+
+/**
+ * Surveys a deployment for a command, and again for a few seconds while something is found that may pass. Blocks.
+ *
+ * @param connection with the last answers
+ * @param sentinels what the Sentinels said last, with what the servers would answer to their orders
+ * @param evidence of the last survey
+ * @param firstFindings of the first survey; empty if it was the only one
+ */
+public record SettledCheck(
+        Connection connection, SentinelReports sentinels, HealthEvidence evidence, List<Finding> firstFindings) {
+    /** Sentinels need this long to find each other after a failover or a start. */
+    private static final long SENTINELS_SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Waits for what passes by itself between servers, such as a handshake. */
+    public static SettledCheck ofServers(Connection connection) {
+        return settled(connection, Connection.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
+    }
+
+    /** Waits while anything is wrong. No server needs to answer. */
+    public static SettledCheck ofSentinels(Connection connection) {
+        return settled(
+                connection,
+                SENTINELS_SETTLING_NANOS,
+                check ->
+                        check.finds(any -> true) || !check.connection.troubles().isEmpty());
+    }
+
+    /** Surveys once. */
+    public static SettledCheck once(Connection connection) {
+        Optional<ClusterSurvey> survey =
+                connection.answers().isEmpty() ? Optional.empty() : Optional.of(connection.survey(Set.of()));
+        SentinelReports sentinels =
+                survey.map(known -> known.picture().watching().reports()).orElseGet(connection::sentinels);
+        HealthEvidence evidence = new HealthEvidence(survey.map(ClusterSurvey::observation), sentinels)
+                .withTroubles(connection.troubles(), connection.gateway().routes());
+        return new SettledCheck(connection, sentinels, evidence, List.of());
+    }
+
+    private static SettledCheck settled(Connection connection, long timeoutNanos, Predicate<SettledCheck> waits) {
+        SettledCheck first = once(connection);
+        SettledCheck last = first;
+        long deadline = System.nanoTime() + timeoutNanos;
+        while (waits.test(last) && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(Connection.POLL_NANOS);
+            SettledCheck next = once(last.connection.again());
+            last = new SettledCheck(
+                    next.connection,
+                    next.sentinels,
+                    next.evidence.after(first.evidence),
+                    HealthRules.findings(first.evidence));
+        }
+        return last;
+    }
+
+    private boolean finds(Predicate<Finding> kind) {
+        return HealthRules.findings(evidence).stream()
+                .filter(finding -> finding.state() != HealthState.HEALTHY)
+                .anyMatch(kind);
+    }
+
+    private static boolean mayPass(Finding finding) {
+        return finding.remedy() == Finding.Remedy.WAIT
+                || finding instanceof Finding.OfSentinels
+                || finding instanceof Finding.NotKnownToAll
+                || finding instanceof Finding.AddressLost
+                || finding instanceof Finding.InHandshake
+                || finding instanceof Finding.LinkDown
+                || finding instanceof ServerFinding.BusPortClosed
+                || finding instanceof ServerFinding.KeysHidden
+                || finding instanceof Finding.ReplicaLinkDown;
+    }
+}

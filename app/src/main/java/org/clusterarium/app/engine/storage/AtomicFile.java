@@ -1,0 +1,64 @@
+package org.clusterarium.app.engine.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.clusterarium.embeddednode.driver.BusyFiles;
+
+/** Writes a file as a whole or not at all: into a neighbour first, flushed to the disk, then renamed. */
+public final class AtomicFile {
+    private AtomicFile() {}
+
+    /**
+     * Replaces or creates a file; makes its folder if necessary. Where a link leads, and devices and pipes such as {@code /dev/stdout}, are written to
+     * and stay what they are.
+     *
+     * @throws IOException if it cannot be written; what was there before is then untouched
+     */
+    public static void write(Path named, byte[] content) throws IOException {
+        write(named, content, true);
+    }
+
+    /** Replaces or creates a file that is made for others, such as a web page. Who may read it is decided as for every new file of the user. */
+    public static void publish(Path named, byte[] content) throws IOException {
+        write(named, content, false);
+    }
+
+    private static void write(Path named, byte[] content, boolean isPrivate) throws IOException {
+        boolean exists = Files.exists(named);
+        if (exists && !Files.isRegularFile(named)) {
+            Files.write(named, content, StandardOpenOption.WRITE);
+            return;
+        }
+        Path file = exists ? named.toRealPath() : named;
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null) {
+            throw new IOException("Not a file: " + file);
+        }
+        if (isPrivate) {
+            OwnerOnly.folder(folder);
+        } else {
+            Files.createDirectories(folder);
+        }
+        Path neighbour = Files.createTempFile(
+                folder,
+                file.getFileName().toString(),
+                ".tmp",
+                OwnerOnly.attributes(folder, isPrivate ? OwnerOnly.FILE : OwnerOnly.PUBLIC_FILE));
+        try {
+            try (FileChannel channel = FileChannel.open(neighbour, StandardOpenOption.WRITE)) {
+                ByteBuffer bytes = ByteBuffer.wrap(content);
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+                channel.force(true);
+            }
+            BusyFiles.move(neighbour, file);
+        } finally {
+            Files.deleteIfExists(neighbour);
+        }
+    }
+}

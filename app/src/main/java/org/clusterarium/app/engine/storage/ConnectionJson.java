@@ -1,0 +1,175 @@
+package org.clusterarium.app.engine.storage;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
+import org.clusterarium.model.deployment.ConnectionSettings.Listing;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out. */
+record ConnectionJson(
+        String name,
+        ConnectionLabel label,
+        String user,
+        List<NodeAddress> seeds,
+        Tls tls,
+        Ssh ssh,
+        List<Route> addressMap,
+        @JsonInclude(NON_EMPTY) List<NodeAddress> lastKnown,
+        @JsonInclude(NON_EMPTY) Map<String, String> acceptedRisks,
+        String group,
+        boolean connects,
+        String history,
+        @JsonInclude(NON_DEFAULT) long workUntil) {
+    private static final int MAX_CONNECTIONS = 500;
+    private static final int MAX_ADDRESSES = 1_000;
+
+    record Tls(
+            boolean enabled,
+            String ca,
+            String certificate,
+            String key,
+            String serverName,
+            TlsSettings.Verification verification) {}
+
+    record Ssh(String host, int port, String user, String key, String knownHosts) {}
+
+    record Route(NodeAddress announced, NodeAddress reachable, Optional<NodeId> node) {}
+
+    static ConnectionJson of(ConnectionSettings saved) {
+        TlsSettings tls = saved.tls();
+        SshSettings ssh = saved.ssh();
+        return new ConnectionJson(
+                saved.name(),
+                saved.label(),
+                saved.user(),
+                saved.seeds(),
+                new Tls(
+                        tls.enabled(),
+                        tls.caFile(),
+                        tls.certificateFile(),
+                        tls.keyFile(),
+                        tls.serverName(),
+                        tls.verification()),
+                new Ssh(ssh.host(), ssh.port(), ssh.user(), ssh.keyFile(), ssh.knownHostsFile()),
+                saved.addressMap().entries().stream()
+                        .map(one -> new Route(one.announced(), one.reachable(), one.node()))
+                        .toList(),
+                saved.lastKnown(),
+                saved.allowance().risks(),
+                saved.listing().group(),
+                saved.listing().connects(),
+                saved.listing().history().text(),
+                saved.allowance().workUntilMicros());
+    }
+
+    static List<ConnectionSettings> read(JsonNode json) {
+        List<ConnectionSettings> connections = new ArrayList<>();
+        for (JsonNode one : json) {
+            String name = one.path("name").asText("");
+            List<NodeAddress> seeds = addresses(one.path("seeds"));
+            boolean known = connections.stream().anyMatch(other -> other.name().equals(name));
+            if (!name.isBlank() && !seeds.isEmpty() && !known && connections.size() < MAX_CONNECTIONS) {
+                connections.add(new ConnectionSettings(
+                        name,
+                        value(ConnectionLabel.values(), one.path("label"), ConnectionLabel.NONE),
+                        seeds,
+                        one.path("user").asText(""),
+                        tls(one.path("tls")),
+                        ssh(one.path("ssh")),
+                        map(one.path("addressMap")),
+                        addresses(one.path("lastKnown")),
+                        allowance(one.path("acceptedRisks"), one.path("workUntil")),
+                        new Listing(
+                                one.path("group").asText(""),
+                                one.path("connects").asBoolean(true),
+                                new HistorySource(one.path("history").asText("")))));
+            }
+        }
+        return connections;
+    }
+
+    private static Allowance allowance(JsonNode risks, JsonNode workUntil) {
+        SortedMap<String, String> reasons = new TreeMap<>();
+        risks.properties()
+                .forEach(risk -> reasons.put(risk.getKey(), risk.getValue().asText("")));
+        return new Allowance(reasons, workUntil.asLong(0));
+    }
+
+    private static TlsSettings tls(JsonNode json) {
+        return new TlsSettings(
+                json.path("enabled").asBoolean(false),
+                json.path("ca").asText(""),
+                json.path("certificate").asText(""),
+                json.path("key").asText(""),
+                json.path("serverName").asText(""),
+                value(TlsSettings.Verification.values(), json.path("verification"), TlsSettings.Verification.FULL));
+    }
+
+    private static SshSettings ssh(JsonNode json) {
+        return new SshSettings(
+                json.path("host").asText(""),
+                json.path("port").asInt(SshSettings.DEFAULT_PORT),
+                json.path("user").asText(""),
+                json.path("key").asText(""),
+                json.path("knownHosts").asText(""));
+    }
+
+    private static AddressMap map(JsonNode json) {
+        List<AddressMap.Entry> entries = new ArrayList<>();
+        for (JsonNode line : json) {
+            List<NodeAddress> announced = parsed(line.path("announced").asText(""));
+            List<NodeAddress> reachable = parsed(line.path("reachable").asText(""));
+            if (announced.size() == 1 && reachable.size() == 1 && entries.size() < MAX_ADDRESSES) {
+                String id = line.path("node").asText("");
+                Optional<NodeId> node = NodeId.isValid(id) ? Optional.of(new NodeId(id)) : Optional.empty();
+                entries.add(new AddressMap.Entry(node, announced.get(0), reachable.get(0)));
+            }
+        }
+        return new AddressMap(entries);
+    }
+
+    private static List<NodeAddress> addresses(JsonNode json) {
+        List<NodeAddress> addresses = new ArrayList<>();
+        for (JsonNode one : json) {
+            if (addresses.size() < MAX_ADDRESSES) {
+                addresses.addAll(parsed(one.asText("")));
+            }
+        }
+        return addresses;
+    }
+
+    private static List<NodeAddress> parsed(String text) {
+        try {
+            return SeedText.parse(text).seeds();
+        } catch (IllegalArgumentException notAnAddress) {
+            return List.of();
+        }
+    }
+
+    private static <E extends Enum<E>> E value(E[] values, JsonNode json, E otherwise) {
+        for (E value : values) {
+            if (value.name().equals(json.asText(""))) {
+                return value;
+            }
+        }
+        return otherwise;
+    }
+}

@@ -1,0 +1,140 @@
+package org.clusterarium.app.engine.storage;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.embeddednode.driver.BusyFiles;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.recording.PastEventsText;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.PastEvents;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What happened to the nodes of a connection, in a file that outlasts it; readable by this user only. A file that cannot be written is told
+ * once, and ignored from then on. For one thread at a time.
+ */
+public final class EventLog {
+    /** So many lines are kept when the next connection begins. */
+    private static final int MAX_LINES = 5_000;
+    /** What servers tell can come that much later. */
+    private static final long LATE_MICROS = 5_000_000;
+
+    private final Path file;
+    private final Map<NodeId, NodeAddress> known = new HashMap<>();
+    private long writtenMicros;
+    private boolean failed;
+
+    /**
+     * @param folder of all such files
+     * @param connection its name
+     */
+    public EventLog(Path folder, String connection) {
+        file = file(folder, connection);
+    }
+
+    /** Earlier versions named the file after the connection alone. */
+    private static Path file(Path folder, String connection) {
+        String name = URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A") + ".events";
+        Path earlier = folder.resolve(name);
+        return Files.isRegularFile(earlier) ? earlier : folder.resolve(CaseTag.of(connection) + name);
+    }
+
+    /** Deletes what was kept of a connection. */
+    public static void delete(Path folder, String connection) throws IOException {
+        BusyFiles.delete(file(folder, connection));
+    }
+
+    /** Moves what was kept of a connection to its new name. */
+    public static void rename(Path folder, String connection, String newName) throws IOException {
+        if (Files.exists(file(folder, connection))) {
+            BusyFiles.move(file(folder, connection), file(folder, newName));
+        }
+    }
+
+    /**
+     * What happened while the application was connected before.
+     *
+     * @param nowMicros later events are written by {@link #add}
+     */
+    public PastEvents read(long nowMicros) {
+        writtenMicros = nowMicros;
+        try {
+            if (!Files.exists(file)) {
+                return PastEvents.NONE;
+            }
+            List<String> lines = Files.readAllLines(file);
+            if (lines.size() > 2 * MAX_LINES) {
+                PastEvents all = PastEventsText.read(lines);
+                List<TraceEvent> newest = all.events()
+                        .subList(
+                                Math.max(0, all.events().size() - MAX_LINES),
+                                all.events().size());
+                AtomicFile.write(
+                        file, PastEventsText.write(newest, all.addresses()).getBytes(StandardCharsets.UTF_8));
+                return new PastEvents(newest, all.addresses());
+            }
+            return PastEventsText.read(lines);
+        } catch (IOException e) {
+            tell(e);
+            return PastEvents.NONE;
+        }
+    }
+
+    /** Writes down what has happened since the last time, as far as it can be known by now. */
+    public void add(Timeline timeline, DeploymentSnapshot now) {
+        addUntil(timeline, now, now.timeMicros() - LATE_MICROS);
+    }
+
+    /** Writes down all that has happened since the last time, because nothing more will be known. */
+    public void finish(Timeline timeline, DeploymentSnapshot last) {
+        addUntil(timeline, last, last.timeMicros() + LATE_MICROS);
+    }
+
+    private void addUntil(Timeline timeline, DeploymentSnapshot now, long untilMicros) {
+        if (failed || untilMicros <= writtenMicros) {
+            return;
+        }
+        List<TraceEvent> events = timeline.events(writtenMicros, untilMicros).stream()
+                .filter(event ->
+                        !(event instanceof TraceEvent.BusTraffic) && !(event instanceof TraceEvent.CoverageChanged))
+                .toList();
+        writtenMicros = untilMicros;
+        if (!events.isEmpty()) {
+            write(PastEventsText.write(events, moved(now)));
+        }
+    }
+
+    private Map<NodeId, NodeAddress> moved(DeploymentSnapshot now) {
+        Map<NodeId, NodeAddress> moved = new HashMap<>();
+        for (ClusterNode node : now.topology().nodes()) {
+            if (!node.address().equals(known.put(node.id(), node.address()))) {
+                moved.put(node.id(), node.address());
+            }
+        }
+        return moved;
+    }
+
+    private void write(String lines) {
+        try (FileChannel channel = OwnerOnly.append(file)) {
+            OwnerOnly.write(channel, lines.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            tell(e);
+        }
+    }
+
+    private void tell(IOException failure) {
+        failed = true;
+        LoggerFactory.getLogger(EventLog.class).warn("Events are not kept in {}", file, failure);
+    }
+}

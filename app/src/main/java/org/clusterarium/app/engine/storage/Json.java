@@ -1,0 +1,93 @@
+package org.clusterarium.app.engine.storage;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Writes records as JSON and reads them: the answers of {@code --json}, and the files of the program. A field is left out if its value is null or an empty
+ * {@link Optional}.
+ */
+public final class Json {
+    static final ObjectMapper MAPPER = JsonMapper.builder()
+            .addModule(new Jdk8Module())
+            .addModule(new SimpleModule()
+                    .addSerializer(NodeId.class, new AsText<>(NodeId::value))
+                    .addSerializer(NodeAddress.class, new AsText<>(NodeAddress::hostAndPort))
+                    .addSerializer(SlotSet.class, ToStringSerializer.instance)
+                    .addSerializer(Path.class, ToStringSerializer.instance)
+                    .addSerializer(Instant.class, ToStringSerializer.instance))
+            .defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    private Json() {}
+
+    /** In one line. */
+    public static String write(Object value) {
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** In several lines, for files that users may edit. */
+    public static byte[] indented(Object value) throws IOException {
+        return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
+    }
+
+    /**
+     * Reads a file. Unknown fields are ignored.
+     *
+     * @return empty if the file is not JSON of this type; the reason is not given, because it would quote the file
+     */
+    public static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Optional.ofNullable(MAPPER.readValue(in, type));
+        } catch (JsonProcessingException other) {
+            return Optional.empty();
+        }
+    }
+
+    /** Loads the classes that writing needs. */
+    public static void warmUp() {
+        write(new Sample(List.of(Optional.of("")), 0));
+    }
+
+    record Sample(List<Optional<String>> texts, long number) {}
+
+    private static final class AsText<T> extends JsonSerializer<T> {
+        private final Function<T, String> text;
+
+        AsText(Function<T, String> text) {
+            this.text = text;
+        }
+
+        @Override
+        public void serialize(T value, JsonGenerator json, SerializerProvider provider) throws IOException {
+            json.writeString(text.apply(value));
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.clusterarium.app.engine.storage;
+
+import com.github.javakeyring.BackendNotSupportedException;
+import com.github.javakeyring.Keyring;
+import com.github.javakeyring.PasswordAccessException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.clusterarium.model.text.OperatingSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keychain of the operating system (macOS, Windows, Secret Service and KWallet on Linux). Where there is none, nothing is kept and
+ * passwords are asked for each time; they are never put anywhere else. Blocks, and may ask the user to unlock it.
+ */
+public final class Keychain {
+    private static final Logger LOG = LoggerFactory.getLogger(Keychain.class);
+    private static final String SERVICE = "Clusterarium";
+
+    private final Optional<Keyring> keyring;
+    private final OperatingSystem system;
+
+    /** What a secret opens. */
+    public enum Purpose {
+        SERVERS,
+        SSH,
+        SENTINELS
+    }
+
+    Keychain(Optional<Keyring> keyring, OperatingSystem system) {
+        this.keyring = keyring;
+        this.system = system;
+    }
+
+    /** Never fails: a system without a keychain has none. */
+    public static Keychain open() {
+        OperatingSystem system = OperatingSystem.of(System.getProperties());
+        try {
+            return new Keychain(Optional.of(Keyring.create()), system);
+        } catch (BackendNotSupportedException | RuntimeException | LinkageError e) {
+            LOG.debug("No keychain", e);
+            return new Keychain(Optional.empty(), system);
+        }
+    }
+
+    /** Whether secrets can be kept. If not, the user is asked each time. */
+    public boolean available() {
+        return keyring.isPresent();
+    }
+
+    public Optional<char[]> read(String connection, Purpose purpose) {
+        return accounts(connection, purpose).stream()
+                .flatMap(account -> read(account).stream())
+                .findFirst();
+    }
+
+    private Optional<char[]> read(String account) {
+        try {
+            return keyring.isEmpty()
+                    ? Optional.empty()
+                    : Optional.ofNullable(keyring.get().getPassword(SERVICE, account))
+                            .map(String::toCharArray);
+        } catch (PasswordAccessException | RuntimeException notThere) {
+            LOG.debug("Nothing in the keychain for {}", account);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether it was kept. */
+    public boolean write(String connection, Purpose purpose, char[] secret) {
+        try {
+            if (keyring.isEmpty()) {
+                return false;
+            }
+            keyring.get().setPassword(SERVICE, accounts(connection, purpose).getFirst(), new String(secret));
+            return true;
+        } catch (PasswordAccessException | RuntimeException e) {
+            LOG.warn("The keychain did not take the password of {}: {}", connection, e.getMessage());
+            return false;
+        }
+    }
+
+    /** Forgets all secrets of a connection. */
+    public void delete(String connection) {
+        for (Purpose purpose : Purpose.values()) {
+            accounts(connection, purpose).forEach(this::deleteAccount);
+        }
+    }
+
+    private void deleteAccount(String account) {
+        try {
+            if (keyring.isPresent()) {
+                keyring.get().deletePassword(SERVICE, account);
+            }
+        } catch (PasswordAccessException | RuntimeException notThere) {
+            LOG.debug("Nothing to delete in the keychain for {}", account);
+        }
+    }
+
+    /** New secrets go to the first account. Windows ignores the case of names; the second account there is that of earlier versions. */
+    private List<String> accounts(String connection, Purpose purpose) {
+        String account = purpose.name().toLowerCase(Locale.ROOT) + ":" + connection;
+        return system == OperatingSystem.WINDOWS
+                ? List.of(CaseTag.of(connection) + account, account)
+                : List.of(account);
+    }
+}

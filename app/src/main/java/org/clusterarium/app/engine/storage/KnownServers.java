@@ -1,0 +1,157 @@
+package org.clusterarium.app.engine.storage;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which servers outside clusters belonged together when they were seen last. A master forgets a replica together with its link, so that a later look would
+ * not miss it. The file has a line for each group: {@code host:port} and the time of each server. Addresses are no secrets, and nothing else is kept.
+ */
+public final class KnownServers {
+    /** A server that was shut down on purpose is not missed for longer. */
+    private static final Duration KEPT = Duration.ofDays(1);
+
+    /** After a longer time without a look, another server may have the address. */
+    private static final Duration VOUCHED = Duration.ofMinutes(10);
+
+    private static final Pattern SERVER = Pattern.compile("(\\S+)@([0-9]{1,12})");
+
+    private final Path file;
+    private final Clock clock;
+
+    /** @param file need not exist */
+    public KnownServers(Path file, Clock clock) {
+        this.file = file;
+        this.clock = clock;
+    }
+
+    /** The servers that are noted in this folder of the program's state. */
+    public static KnownServers in(Path stateFolder) {
+        return new KnownServers(stateFolder.resolve("servers.txt"), Clock.systemUTC());
+    }
+
+    /** Servers that were seen together with one of these within a day, without these. */
+    public List<String> companions(Collection<String> seen) {
+        return read().stream()
+                .filter(group -> group.keySet().stream().anyMatch(seen::contains))
+                .flatMap(group -> group.keySet().stream())
+                .filter(server -> !seen.contains(server))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the server was there at the last look at its group, and that was minutes ago: only then it is likely to have its address still. */
+    public boolean wasJustSeen(String server) {
+        long oldest = clock.instant().minus(VOUCHED).getEpochSecond();
+        return read().stream()
+                .anyMatch(group -> group.getOrDefault(server, 0L) >= oldest
+                        && Collections.max(group.values()).equals(group.get(server)));
+    }
+
+    /**
+     * Servers that have left for good: outside a cluster nothing tells that a silent replica has come back at another address, but then there is a server that was
+     * never seen before. One of the same port counts first. They are forgotten.
+     *
+     * @param seen all that were found now
+     * @param silent known ones that do not answer
+     */
+    public List<String> replaced(Collection<String> seen, Collection<String> silent) {
+        List<String> newcomers = new ArrayList<>(seen);
+        read().forEach(group -> newcomers.removeAll(group.keySet()));
+        List<String> replaced = new ArrayList<>();
+        silent.stream()
+                .sorted(Comparator.comparing(server ->
+                        newcomers.stream().noneMatch(other -> port(other).equals(port(server)))))
+                .limit(newcomers.size())
+                .forEach(replaced::add);
+        replaced.forEach(this::forget);
+        return replaced;
+    }
+
+    private static String port(String server) {
+        return server.substring(server.lastIndexOf(':'));
+    }
+
+    /** These belong together, and to those with which one of them was seen before. */
+    public void note(Collection<String> seen) {
+        long now = clock.instant().getEpochSecond();
+        Map<String, Long> group = new LinkedHashMap<>();
+        List<Map<String, Long>> others = new ArrayList<>();
+        for (Map<String, Long> known : read()) {
+            if (known.keySet().stream().anyMatch(seen::contains)) {
+                group.putAll(known);
+            } else {
+                others.add(known);
+            }
+        }
+        // those that are missing count as seen earlier, also within one second
+        group.replaceAll((server, time) -> Math.min(time, now - 1));
+        seen.forEach(server -> group.put(server, now));
+        others.add(group);
+        write(others);
+    }
+
+    /** The server has left on purpose. */
+    public void forget(String server) {
+        List<Map<String, Long>> groups = read();
+        groups.forEach(group -> group.remove(server));
+        write(groups);
+    }
+
+    private List<Map<String, Long>> read() {
+        List<Map<String, Long>> groups = new ArrayList<>();
+        long oldest = clock.instant().minus(KEPT).getEpochSecond();
+        try {
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                Map<String, Long> group = new LinkedHashMap<>();
+                Matcher server = SERVER.matcher(line);
+                while (server.find()) {
+                    long time = Long.parseLong(server.group(2));
+                    if (time >= oldest) {
+                        group.put(server.group(1), time);
+                    }
+                }
+                groups.add(group);
+            }
+        } catch (IOException e) {
+            log().debug("{} cannot be read", file, e);
+        }
+        return groups;
+    }
+
+    /** What cannot be written is only not remembered. */
+    private void write(List<Map<String, Long>> groups) {
+        StringBuilder text = new StringBuilder();
+        for (Map<String, Long> group : groups) {
+            if (group.size() > 1) {
+                group.forEach((server, time) ->
+                        text.append(server).append('@').append(time).append(' '));
+                text.append('\n');
+            }
+        }
+        try {
+            AtomicFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            log().debug("{} cannot be written", file, e);
+        }
+    }
+
+    private static Logger log() {
+        return LoggerFactory.getLogger(KnownServers.class);
+    }
+}

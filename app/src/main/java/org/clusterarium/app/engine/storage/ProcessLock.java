@@ -1,0 +1,158 @@
+package org.clusterarium.app.engine.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The right to carry an operation out or to write a file, which one part of one process has at a time. It is a lock on a file beside the journal, without content:
+ * on Linux and macOS a process loses its lock on a file as soon as it closes any channel to it ({@code fcntl(2)}).
+ */
+public final class ProcessLock implements AutoCloseable {
+    private static final String SUFFIX = ".lock";
+    private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+    /** Far behind the text, which others may then read on every system. */
+    private static final long PLACE = 1L << 40;
+
+    private static final int MAX_BYTES = 200;
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final String HERE = "this program";
+    private static final String HOLDER =
+            "process " + ProcessHandle.current().pid() + " of user " + System.getProperty("user.name", "?");
+
+    private final Path file;
+    private final FileChannel channel;
+
+    private ProcessLock(Path file, FileChannel channel) {
+        this.file = file;
+        this.channel = channel;
+    }
+
+    /** @throws IOException if another process has it, or it cannot be written */
+    public static ProcessLock take(Path journal) throws IOException {
+        Path file = fileOf(journal);
+        if (!OURS.add(file)) {
+            throw inUse(journal, HERE);
+        }
+        FileChannel channel = null;
+        try {
+            OwnerOnly.create(file);
+            channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            if (channel.tryLock(PLACE, 1, false) == null) {
+                throw inUse(journal, read(channel));
+            }
+            channel.truncate(0);
+            channel.write(ByteBuffer.wrap(HOLDER.getBytes(StandardCharsets.UTF_8)), 0);
+            return new ProcessLock(file, channel);
+        } catch (IOException | RuntimeException e) {
+            if (channel != null) {
+                channel.close();
+            }
+            OURS.remove(file);
+            throw e;
+        }
+    }
+
+    /**
+     * The lock of a file; empty if another process has it.
+     *
+     * @throws IOException if the lock cannot be written
+     */
+    public static Optional<ProcessLock> ifFree(Path file) throws IOException {
+        try {
+            return Optional.of(take(file));
+        } catch (InUseException taken) {
+            return Optional.empty();
+        }
+    }
+
+    /** As {@link #take}, and waits while others have it; such a lock is never kept for long. */
+    public static ProcessLock await(Path file) throws IOException {
+        long end = System.nanoTime() + TIMEOUT_NANOS;
+        while (true) {
+            try {
+                return take(file);
+            } catch (InUseException taken) {
+                if (System.nanoTime() > end) {
+                    throw taken;
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
+    }
+
+    /** Who has it, as a person would find that process; empty if there is none. */
+    public static Optional<String> holder(Path journal) throws IOException {
+        if (!Files.exists(fileOf(journal))) {
+            return Optional.empty();
+        }
+        try {
+            take(journal).close();
+            return Optional.empty();
+        } catch (InUseException inUse) {
+            return Optional.of(inUse.holder());
+        }
+    }
+
+    private static String read(FileChannel channel) throws IOException {
+        ByteBuffer text = ByteBuffer.allocate(MAX_BYTES);
+        channel.read(text, 0);
+        String holder = StandardCharsets.UTF_8.decode(text.flip()).toString();
+        return holder.isEmpty() ? "another process" : holder;
+    }
+
+    /** Deletes the lock of an operation that has ended, and is not resumed. */
+    public static void forget(Path journal) throws IOException {
+        Files.deleteIfExists(fileOf(journal));
+    }
+
+    private static Path fileOf(Path journal) throws IOException {
+        Path absolute = journal.toAbsolutePath();
+        Path folder = absolute.getParent();
+        if (folder == null) {
+            throw new IOException("No journal: " + journal);
+        }
+        return folder.toRealPath().resolve(absolute.getFileName() + SUFFIX);
+    }
+
+    /** Another process has the lock. */
+    static final class InUseException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final String holder;
+
+        private InUseException(Path journal, String holder) {
+            super("The operation is being carried out by " + holder + ": " + journal.getFileName());
+            this.holder = holder;
+        }
+
+        String holder() {
+            return holder;
+        }
+    }
+
+    private static InUseException inUse(Path journal, String holder) {
+        return new InUseException(journal, holder);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (channel.isOpen()) {
+            try {
+                channel.close();
+            } finally {
+                OURS.remove(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package org.clusterarium.app.engine.storage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.clusterarium.embeddednode.driver.BusyFiles;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.jspecify.annotations.Nullable;
+
+/** The settings file: read leniently, written as a whole or not at all. */
+public final class SettingsFile {
+    /** Appended to the name of a file that could not be read. */
+    static final String BAD_SUFFIX = ".bad";
+
+    private static final long LARGEST_BYTES = 1 << 20;
+
+    private final Path file;
+
+    public SettingsFile(Path file) {
+        this.file = file;
+    }
+
+    /**
+     * What was loaded.
+     *
+     * @param problem a message for the user if the file could not be used; it was then kept aside
+     */
+    public record Loaded(Settings settings, Optional<String> problem) {}
+
+    /** Reads the file. A missing file gives the defaults; an unreadable one too, and is kept beside as {@code .bad}. */
+    public Loaded load() {
+        if (!Files.exists(file)) {
+            return new Loaded(Settings.DEFAULT, Optional.empty());
+        }
+        try {
+            return new Loaded(SettingsJson.read(tree()), Optional.empty());
+        } catch (IOException e) {
+            return new Loaded(Settings.DEFAULT, Optional.of(keepAside(e)));
+        }
+    }
+
+    /** Only the saved connections, for commands: they need nothing of the window. The consumer gets what is wrong with the file, if anything. */
+    public List<ConnectionSettings> connections(Consumer<String> problem) {
+        if (Files.exists(file)) {
+            try {
+                return ConnectionJson.read(tree().path("connections"));
+            } catch (IOException e) {
+                problem.accept(keepAside(e));
+            }
+        }
+        return List.of();
+    }
+
+    /**
+     * Writes the settings. Keys in the file that this version does not know are kept.
+     *
+     * @throws IOException if the folder cannot be made or written to; the old file is then as it was
+     */
+    public void save(Settings settings) throws IOException {
+        ObjectNode json = Json.MAPPER.createObjectNode();
+        if (Files.exists(file)) {
+            try {
+                json = tree();
+            } catch (IOException unreadable) {
+                keepAside(unreadable);
+            }
+        }
+        json.setAll(Json.MAPPER.<ObjectNode>valueToTree(SettingsJson.of(settings)));
+        AtomicFile.write(file, Json.indented(json));
+    }
+
+    /**
+     * Changes some of the settings and leaves the others as they are, also those that other parts of this process write.
+     *
+     * @throws IOException as {@link #save} does
+     */
+    public void update(UnaryOperator<Settings> change) throws IOException {
+        synchronized (SettingsFile.class) {
+            save(change.apply(load().settings()));
+        }
+    }
+
+    private ObjectNode tree() throws IOException {
+        if (Files.size(file) > LARGEST_BYTES) {
+            throw new IOException("larger than " + LARGEST_BYTES + " bytes");
+        }
+        JsonNode json = Json.MAPPER.readTree(BusyFiles.retry(() -> Files.readAllBytes(file)));
+        if (json instanceof ObjectNode object) {
+            return object;
+        }
+        throw new IOException("not a JSON object");
+    }
+
+    private String keepAside(IOException why) {
+        String problem = "The settings in " + file + " could not be read (" + firstLine(why.getMessage())
+                + "); the defaults are used";
+        try {
+            Path bad = file.resolveSibling(file.getFileName() + BAD_SUFFIX);
+            BusyFiles.move(file, bad);
+            return problem + ", and the file was kept as " + bad.getFileName() + ".";
+        } catch (IOException notMoved) {
+            return problem + ".";
+        }
+    }
+
+    private static String firstLine(@Nullable String message) {
+        return message == null ? "no reason given" : message.lines().findFirst().orElse("");
+    }
+}

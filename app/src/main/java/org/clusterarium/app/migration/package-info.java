@@ -1,4 +1,0 @@
-/**
- * Migrates all data from one deployment to another while clients write. {@link org.clusterarium.app.migration.MigrationRun} is the place to start reading.
- */
-package org.clusterarium.app.migration;

@@ -1,0 +1,163 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Situations that people got into with the command line, on a cluster that none of them damages. */
+class CommandCasesTest {
+    private static final ServerGateway ADMIN =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+
+    @AutoClose
+    private static RealCluster cluster;
+
+    private static String seed;
+
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+
+    @BeforeAll
+    static void start() {
+        cluster = RealCluster.start(2, 0);
+        seed = cluster.server(0).address().hostAndPort();
+    }
+
+    @AfterAll
+    static void end() {
+        ADMIN.close();
+    }
+
+    private static void send(RealRedis server, String name, String... arguments) {
+        NodeReply reply = ADMIN.send(server.address(), NodeCommand.of(name, arguments))
+                .toCompletableFuture()
+                .join();
+        assertThat(reply).isNotInstanceOfAny(NodeReply.Error.class, NodeReply.Unreachable.class);
+    }
+
+    @BeforeEach
+    void useOwnFolders() {
+        commands = new Commands(folder);
+    }
+
+    private static String timeoutOf(int server) {
+        return ((NodeReply.Array) cluster.send(server, "CONFIG", "GET", "cluster-node-timeout"))
+                .items()
+                .get(1)
+                .text()
+                .orElseThrow();
+    }
+
+    @Test
+    void allNodesGetTheTimeoutOrNone() throws IOException {
+        assertThat(commands.execute("cluster", "set-timeout", seed, "4000", "--json", "--yes"))
+                .as(commands.said())
+                .isZero();
+        JsonNode told = new ObjectMapper().readTree(commands.out());
+        assertThat(told.path("nodes")).hasSize(2);
+        assertThat(timeoutOf(0)).isEqualTo("4000");
+        assertThat(timeoutOf(1)).isEqualTo("4000");
+
+        cluster.everywhere("ACL", "SETUSER", "tim", "reset", "on", ">pw", "~*", "+@all");
+        cluster.send(1, "ACL", "SETUSER", "tim", "-config|set");
+        commands.set("REDISCLI_AUTH", "pw");
+        assertThat(commands.execute("cluster", "set-timeout", seed, "5000", "--user", "tim"))
+                .isEqualTo(1);
+        assertThat(commands.err()).contains("\nACL SETUSER tim +config|set\n");
+        assertThat(timeoutOf(0)).isEqualTo("4000");
+    }
+
+    @Test
+    void whoMayNotReadInfoSeesNoWrongFigures() {
+        cluster.everywhere("ACL", "SETUSER", "blind", "reset", "on", ">pw", "+cluster");
+        commands.set("REDISCLI_AUTH", "pw");
+        assertThat(commands.execute("cluster", "info", seed, "--user", "blind")).isZero();
+        assertThat(commands.out())
+                .contains("unknown keys", "ACL SETUSER blind +info")
+                .doesNotContain(" 0 keys |");
+    }
+
+    @Test
+    void aDryRunSaysWhatKeepsThePlanFromItsBeginning() {
+        cluster.everywhere("ACL", "SETUSER", "looker", "reset", "on", ">pw", "~*", "+@all", "-migrate");
+        commands.set("REDISCLI_AUTH", "pw");
+        assertThat(commands.execute(
+                        "cluster", "reshard", seed, "--to", seed, "--slots", "5", "--dry-run", "--user", "looker"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.err()).contains("it could not begin now", "\nACL SETUSER looker ", "+migrate");
+    }
+
+    @Test
+    void aBackupNeedsNobodyAtATerminal() {
+        Path saved = folder.resolve("saved");
+        assertThat(commands.execute("cluster", "backup", seed, saved.toString()))
+                .as(commands.said())
+                .isZero();
+        assertThat(Files.exists(saved.resolve("nodes.json"))).isTrue();
+    }
+
+    @Test
+    void trafficThatIsNotCountedSaysHowToCountIt() {
+        assertThat(commands.execute("cluster", "rebalance", seed, "--by", "traffic", "--dry-run"))
+                .isEqualTo(1);
+        assertThat(commands.err()).contains("cluster-slot-stats-enabled yes");
+    }
+
+    @Test
+    void aSentinelLeadsToItsMasters() throws IOException {
+        Path configuration = Files.writeString(
+                folder.resolve("sentinel.conf"),
+                "sentinel monitor shop " + cluster.server(0).address().host() + " "
+                        + cluster.server(0).address().port() + " 1\n");
+        try (RealRedis sentinel = RealRedis.startSentinel(configuration)) {
+            assertThat(commands.execute("cluster", "info", sentinel.address().hostAndPort()))
+                    .isZero();
+            assertThat(commands.out()).contains(seed);
+        }
+    }
+
+    @Test
+    void keysThatAreThereAlreadyAreLeftOutAndCounted() {
+        try (RealRedis source = RealRedis.start()) {
+            send(source, "SET", "a", "1");
+            send(source, "SADD", "b", "x", "y", "z");
+            String[] take = {
+                "cluster", "import", seed, "--from", source.address().hostAndPort(), "--copy", "--yes"
+            };
+            assertThat(commands.execute(take)).as(commands.said()).isZero();
+            assertThat(commands.out()).contains("2 keys brought").doesNotContain("already there");
+
+            send(source, "SET", "c", "3");
+            assertThat(commands.execute(take)).as(commands.said()).isZero();
+            assertThat(commands.out()).contains("1 key brought, 2 keys already there");
+
+            send(source, "SET", "a", "2");
+            assertThat(commands.execute(take)).isEqualTo(1);
+            assertThat(commands.out())
+                    .containsPattern(
+                            "BUSYKEY: the cluster already has the key a with another value, last used \\d+ s ago there and \\d+ s ago");
+        }
+    }
+}

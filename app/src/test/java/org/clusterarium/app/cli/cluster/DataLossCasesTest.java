@@ -1,0 +1,107 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups and moves that would miss keys end with an error. */
+class DataLossCasesTest {
+    /** Of the first master. */
+    private static final String SLOT = "5";
+
+    private final RealCluster cluster = RealCluster.start(2, 0, "--cluster-node-timeout", "15000");
+    private final String seed = cluster.addresses().getFirst().hostAndPort();
+
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+
+    @BeforeEach
+    void useOwnFolders() {
+        commands = new Commands(folder);
+    }
+
+    @AfterEach
+    void stopServers() {
+        cluster.close();
+    }
+
+    private String ask(int server, String name, String... words) {
+        return cluster.send(server, name, words).text().orElse("");
+    }
+
+    private int backUp() {
+        return commands.execute(
+                "cluster", "backup", seed, folder.resolve("backup").toString(), "--yes");
+    }
+
+    @Test
+    void noBackupBeginsBesideAnOpenSlot() {
+        ask(1, "CLUSTER", "SETSLOT", SLOT, "IMPORTING", ask(0, "CLUSTER", "MYID"));
+        assertThat(backUp()).isEqualTo(1);
+        assertThat(commands.err()).contains("open");
+        assertThat(folder.resolve("backup")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(booleans = {false, true})
+    void aBackupFailsIfASlotMovedMeanwhile(boolean comesBack) {
+        cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "1000");
+        CompletableFuture<Integer> backup = CompletableFuture.supplyAsync(this::backUp, Thread::startVirtualThread);
+        Eventually.isTrue(
+                "a copy is asked for", () -> (ask(0, "INFO") + ask(1, "INFO")).contains("connected_slaves:1"));
+        move(0, 1);
+        if (comesBack) {
+            move(1, 0);
+        }
+        cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+
+        assertThat(backup.join()).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("slots moved while the backup was made");
+        assertThat(folder.resolve("backup/nodes.json"))
+                .as("it cannot be restored")
+                .doesNotExist();
+    }
+
+    private void move(int source, int target) {
+        String id = ask(target, "CLUSTER", "MYID");
+        ask(target, "CLUSTER", "SETSLOT", SLOT, "IMPORTING", ask(source, "CLUSTER", "MYID"));
+        ask(target, "CLUSTER", "SETSLOT", SLOT, "NODE", id);
+        Eventually.isTrue(
+                "the source has heard of it",
+                () -> ask(source, "CLUSTER", "NODES")
+                        .lines()
+                        .anyMatch(line -> line.contains("myself")
+                                && line.endsWith(source == 0 ? " 6-8191" : "connected 8192-16383")));
+    }
+
+    @Test
+    @Tag("slow")
+    void aMasterThatCannotSaveGetsNoSlots() throws IOException {
+        Files.createDirectories(cluster.server(1).folder().resolve("dump.rdb/in-the-way"));
+        ask(1, "CONFIG", "SET", "save", "3600 1");
+        ask(1, "BGSAVE");
+        Eventually.isTrue("it has failed", () -> ask(1, "INFO").contains("rdb_last_bgsave_status:err"));
+        String target = cluster.addresses().get(1).hostAndPort();
+
+        assertThat(commands.execute("cluster", "reshard", seed, "--to", target, "--slot-ranges", SLOT, "--yes"))
+                .isEqualTo(1);
+        assertThat(commands.err()).contains(target, "disk");
+        assertThat(ask(0, "CLUSTER", "NODES")).contains(" 0-8191").doesNotContain("[");
+    }
+}

@@ -1,0 +1,86 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An import that stops, and is carried on by another command. */
+class ImportCommandTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void anImportThatMetAKeyGoesOnOverItWithTheLoginOfItsSource() {
+        Commands commands = new Commands(folder);
+        try (RealCluster cluster = RealCluster.start(2, 0);
+                RealRedis source = RealRedis.start();
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+            String seed = cluster.server(0).address().hostAndPort();
+            cluster.send(1, "SET", "key", "of the cluster");
+            for (NodeCommand command : new NodeCommand[] {
+                NodeCommand.of("SET", "key", "of the source"),
+                NodeCommand.of("CONFIG", "SET", "requirepass", "of-the-source-alone")
+            }) {
+                assertThat(admin.send(source.address(), command)
+                                .toCompletableFuture()
+                                .join())
+                        .isEqualTo(NodeReply.Text.of("OK"));
+            }
+            commands.set("CLUSTERARIUM_FROM_AUTH", "of-the-source-alone");
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            seed,
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.out()).contains("cluster resume --replace");
+
+            assertThat(commands.execute("cluster", "resume", seed, "--replace"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(cluster.send(1, "GET", "key").text()).contains("of the source");
+        }
+    }
+
+    @Test
+    void aClusterOfOneNodeThatDoesNotKnowItsOwnAddressTakesKeys() {
+        Commands commands = new Commands(folder);
+        try (RealRedis alone = RealRedis.start("--cluster-enabled", "yes");
+                RealRedis source = RealRedis.start();
+                ServerGateway admin =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+            admin.send(alone.address(), NodeCommand.of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"))
+                    .toCompletableFuture()
+                    .join();
+            admin.send(source.address(), NodeCommand.of("SET", "key", "value"))
+                    .toCompletableFuture()
+                    .join();
+            String seed = alone.address().hostAndPort();
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            seed,
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(commands.execute("cluster", "info", seed)).isZero();
+            assertThat(commands.out()).contains(seed, "1 keys in 1 master.");
+        }
+    }
+}

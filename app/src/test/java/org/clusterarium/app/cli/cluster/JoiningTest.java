@@ -1,0 +1,238 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.storage.PlanStore;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How servers come to be members, from the command line: what must not meet is told apart before the first step. */
+@Tag("slow")
+class JoiningTest {
+    private static final String LIBRARY =
+            "#!lua name=shop\nredis.register_function('price', function(keys) return redis.call('GET', keys[1]) end)";
+
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+    private final List<AutoCloseable> started = new ArrayList<>();
+    private final ServerGateway admin =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+
+    @BeforeEach
+    void useFoldersOfTheTest() {
+        commands = new Commands(folder);
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        admin.close();
+        for (AutoCloseable one : started) {
+            one.close();
+        }
+    }
+
+    @Test
+    void aClusterIsMadeOfHostNamesAndServesAtOnce() {
+        List<NodeAddress> nodes = List.of(fresh(), fresh(), fresh());
+        assertThat(run(
+                        "create",
+                        "localhost:" + nodes.get(0).port(),
+                        "localhost:" + nodes.get(1).port(),
+                        "localhost:" + nodes.get(2).port(),
+                        "--yes"))
+                .as(commands.said())
+                .isZero();
+        for (NodeAddress node : nodes) {
+            assertThat(send(node, "SET", "key", "value"))
+                    .satisfiesAnyOf(
+                            reply -> assertThat(reply).isEqualTo(NodeReply.Text.of("OK")),
+                            reply -> assertThat(reply.complaint()).startsWith("MOVED"));
+        }
+    }
+
+    @Test
+    void aClusterThatWasBegunAndNotMadeIsNotInTheWay() throws IOException {
+        List<NodeAddress> nodes = List.of(fresh(), fresh(), fresh());
+        List<String> words = new ArrayList<>(List.of("create", "--yes"));
+        nodes.forEach(node -> words.add(node.hostAndPort()));
+        Path plan = folder.resolve("plan");
+        assertThat(run("create", "--dry-run", "--save=" + plan, words.get(2), words.get(3), words.get(4)))
+                .as(commands.said())
+                .isZero();
+        // as if the program had ended after its first steps
+        AtomicReference<OperationRun> left = new AtomicReference<>();
+        try (OperationRun begun = OperationRun.begin(
+                new OperationContext(admin, SecretSupplier.NONE, admin, folder),
+                new OperationJournals(folder.resolve("state").resolve("operations"), problem -> {}),
+                PlanStore.load(plan),
+                ClusterTopology.EMPTY,
+                RunnerOptions.DEFAULT,
+                OperationPace.FULL,
+                progress -> {
+                    if (!progress.state().steps(StepStatus.DONE).isEmpty()) {
+                        left.get().pause();
+                    }
+                })) {
+            left.set(begun);
+            assertThat(begun.run(ClusterTopology.EMPTY).phase()).isEqualTo(OperationPhase.PAUSED);
+        }
+        assertThat(send(nodes.get(0), "CLUSTER", "INFO").text().orElseThrow()).contains("cluster_slots_assigned:5461");
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isZero();
+    }
+
+    @Test
+    void aNewMasterHasTheFunctionsOfTheOthers() {
+        RealCluster cluster = cluster();
+        for (NodeAddress node : cluster.addresses()) {
+            assertThat(send(node, "FUNCTION", "LOAD", LIBRARY)).isEqualTo(NodeReply.Text.of("shop"));
+        }
+        NodeAddress newcomer = fresh();
+        String seed = cluster.addresses().get(0).hostAndPort();
+        assertThat(run("add-node", newcomer.hostAndPort(), seed, "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(send(newcomer, "FUNCTION", "LIST")).asString().isNotEqualTo("Array[items=[]]");
+    }
+
+    @Test
+    void whatIsNotOneClusterIsRefusedBeforeAnythingChanges() {
+        String ours = cluster().addresses().get(0).hostAndPort();
+        String theirs = cluster().addresses().get(0).hostAndPort();
+        String alone = fresh().hostAndPort();
+        assertThat(run("check", ours, theirs)).as("unknown").isEqualTo(3);
+        assertThat(commands.err()).contains("different clusters", ours, theirs);
+        assertThat(run("rebalance", ours, theirs, "--yes")).isEqualTo(1);
+        assertThat(commands.err()).contains("different clusters");
+        assertThat(run("add-node", theirs, ours, "--yes")).isEqualTo(1);
+        assertThat(commands.err()).contains("already belongs to a cluster");
+        String locked = fresh("--requirepass", "secret").hostAndPort();
+        assertThat(run("add-node", locked, ours, "--yes")).isEqualTo(1);
+        assertThat(commands.err()).contains("members need the same requirepass");
+        assertThat(run("fix", alone, "--yes")).isEqualTo(1);
+        assertThat(commands.said()).contains("does not belong to a cluster yet");
+        assertThat(run("check", ours, "--accept", "MasterWithoutReplica"))
+                .as(commands.said())
+                .isZero();
+    }
+
+    @Test
+    void mastersThatLostTheirNodesConfJoinAgainWithTheirKeys() {
+        List<String> keys = List.of("a", "b", "c");
+        List<NodeAddress> nodes = List.of(alone("a"), alone("b"), alone("c"), alone("a"), alone("b"));
+        List<String> words = new ArrayList<>(List.of("fix", "--yes"));
+        nodes.forEach(node -> words.add(node.hostAndPort()));
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("Run cluster fix again").doesNotContain("Empty ");
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isZero();
+        for (String key : keys) {
+            assertThat(nodes.stream().map(node -> send(node, "GET", key))).containsOnlyOnce(NodeReply.Text.of(key));
+        }
+    }
+
+    @Test
+    void aMasterThatCouldNotFollowItsSuccessorIsNotReplaced() {
+        RealCluster cluster = RealCluster.start(1, 1);
+        started.add(cluster);
+        String seed = cluster.addresses().get(0).hostAndPort();
+        // servers without a password refuse AUTH
+        cluster.everywhere("CONFIG", "SET", "masterauth", "sesame");
+        assertThat(run("check", seed)).as(commands.said()).isEqualTo(4);
+        assertThat(commands.said())
+                .contains("its masterauth is missing or wrong")
+                .doesNotContain("sesame");
+        assertThat(run("failover", seed, seed, "--yes")).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("Set its masterauth first");
+    }
+
+    /** As a server that has started with one key, and without its nodes.conf. */
+    private NodeAddress alone(String key) {
+        NodeAddress node = fresh("--cluster-require-full-coverage", "no");
+        send(
+                node,
+                "CLUSTER",
+                "ADDSLOTS",
+                Long.toString(((NodeReply.Int) send(node, "CLUSTER", "KEYSLOT", key)).value()));
+        Eventually.isTrue("it takes writes", () -> send(node, "SET", key, key).isOk());
+        return node;
+    }
+
+    @Test
+    void addressesOfIpv6AreTakenInEveryForm() {
+        List<NodeAddress> nodes = List.of(freshAt("::1"), freshAt("::1"), freshAt("::1"));
+        int port = nodes.get(0).port();
+        assertThat(run(
+                        "create",
+                        "::1:" + port,
+                        "[::1]:" + nodes.get(1).port(),
+                        "redis://[::1]:" + nodes.get(2).port(),
+                        "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(run("check", "-h", "::1", "-p", "" + port, "--accept", "MasterWithoutReplica"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.out()).contains("[::1]:" + port);
+        assertThat(run("reshard", "::1:" + port, "--slots=10", "--to=::1:" + port, "--yes"))
+                .as(commands.said())
+                .isZero();
+    }
+
+    private RealCluster cluster() {
+        RealCluster cluster = RealCluster.start(2, 0);
+        started.add(cluster);
+        return cluster;
+    }
+
+    private NodeAddress fresh(String... options) {
+        return freshAt("127.0.0.1", options);
+    }
+
+    private NodeAddress freshAt(String host, String... options) {
+        List<String> all = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-node-timeout", "3000"));
+        all.addAll(List.of(options));
+        RealRedis server = RealRedis.startAt(host, RealRedis.freePort(host), all.toArray(String[]::new));
+        started.add(server);
+        return server.address();
+    }
+
+    private int run(String... words) {
+        List<String> all = new ArrayList<>(List.of("cluster"));
+        all.addAll(List.of(words));
+        return commands.execute(all.toArray(String[]::new));
+    }
+
+    private NodeReply send(NodeAddress node, String name, String... arguments) {
+        return admin.send(node, NodeCommand.of(name, arguments))
+                .toCompletableFuture()
+                .join();
+    }
+}

@@ -1,0 +1,176 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A master that gets keys evicts some, or its replica refuses them. No reply tells of that. */
+@Tag("slow")
+class LossAtTargetTest {
+    /** Hash tags of the slots 0 and 1, which the first master has. */
+    private static final String[] TAGS = {"{3560}", "{22179}"};
+
+    private static final int KEYS_PER_SLOT = 150;
+
+    private final Path folder;
+    private final Commands commands;
+
+    LossAtTargetTest(@TempDir Path folder) {
+        this.folder = folder;
+        commands = new Commands(folder);
+    }
+
+    private static String address(RealCluster cluster, int server) {
+        return cluster.addresses().get(server).hostAndPort();
+    }
+
+    private int reshard(RealCluster cluster, String options) {
+        return commands.execute(
+                ("cluster reshard " + address(cluster, 0) + " --to " + address(cluster, 1) + " --yes " + options)
+                        .split(" "));
+    }
+
+    private static void limitTarget(RealCluster cluster, long roomBytes) {
+        long used = InfoReply.of(cluster.send(1, "INFO")).number("used_memory").orElseThrow();
+        cluster.send(
+                1, "CONFIG", "SET", "maxmemory", Long.toString(used + roomBytes), "maxmemory-policy", "allkeys-lru");
+    }
+
+    /** The sets fit as they are at the source. The target stores them as hash tables, which are many times larger. */
+    private static void fillWithSetsThatGrow(RealCluster cluster) {
+        for (String tag : TAGS) {
+            for (int i = 0; i < KEYS_PER_SLOT; i++) {
+                cluster.send(
+                        0,
+                        "SADD",
+                        Stream.concat(
+                                        Stream.of(tag + i),
+                                        IntStream.range(0, 500).mapToObj(Integer::toString))
+                                .toArray(String[]::new));
+            }
+        }
+        cluster.send(1, "CONFIG", "SET", "set-max-intset-entries", "0");
+        limitTarget(cluster, 1_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7", "REDIS_8_8", "VALKEY_9"})
+    void aMoveStopsAfterThePartInWhichItsTargetEvictsKeys(TestServer server) {
+        try (RealCluster cluster = RealCluster.start(server, 3, 0, "--cluster-node-timeout", "15000")) {
+            fillWithSetsThatGrow(cluster);
+
+            assertThat(reshard(cluster, "--slot-ranges 0-9"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("[STOPPED]", address(cluster, 1) + " has evicted keys");
+            assertThat(cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", "1")).isEqualTo(new NodeReply.Int(KEYS_PER_SLOT));
+        }
+    }
+
+    @Test
+    void aMoveGoesOnIfEvictionsAreAccepted() {
+        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000")) {
+            fillWithSetsThatGrow(cluster);
+            // a move also stops if all keys of its sample are gone, so only the last keys may be too many
+            limitTarget(cluster, 5_000_000);
+
+            assertThat(reshard(cluster, "--slot-ranges 0-9 --evict"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(InfoReply.of(cluster.send(1, "INFO"))
+                            .number("evicted_keys")
+                            .orElseThrow())
+                    .isPositive();
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
+        }
+    }
+
+    /** The plan estimates from all memory that the source uses. */
+    @Test
+    void aPlanThatPredictsEvictionsNeedsItsOwnOption() {
+        try (RealCluster cluster = RealCluster.start(3, 0)) {
+            cluster.send(0, "SET", TAGS[0], "value");
+            limitTarget(cluster, 500_000);
+
+            assertThat(reshard(cluster, "--slot-ranges 0-5400"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.err()).contains("would delete other keys", "--evict");
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+        }
+    }
+
+    /** Server 3 is the replica of the first master. */
+    private static RealCluster withReplicaThatRefusesKeys() {
+        RealCluster cluster = RealCluster.start(3, 1, "--cluster-node-timeout", "15000");
+        cluster.server(3).kill();
+        cluster.server(3)
+                .startAgainWith(
+                        "--rename-command", "RESTORE", "PUT", "--rename-command", "RESTORE-ASKING", "PUT-ASKING");
+        Eventually.isTrue(
+                "the replica follows", () -> cluster.send(3, "INFO").exact().contains("master_link_status:up"));
+        return cluster;
+    }
+
+    @Test
+    void anImportStopsAfterThePartThatAReplicaRefuses() throws Exception {
+        try (RealCluster cluster = withReplicaThatRefusesKeys();
+                RealRedis source = RealRedis.start("--enable-debug-command", "yes");
+                OperatorConnection connection = new OperatorConnection(source.address())) {
+            connection.call(NodeCommand.of("DEBUG", "POPULATE", "5000"));
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            address(cluster, 0),
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("[STOPPED]", address(cluster, 3) + " has refused");
+            assertThat(((NodeReply.Int) connection.call(NodeCommand.of("DBSIZE"))).value())
+                    .isGreaterThan(4_000);
+        }
+    }
+
+    @Test
+    void aRestoreFailsIfAReplicaRefusesItsKeys() {
+        try (RealCluster cluster = withReplicaThatRefusesKeys()) {
+            String backup = folder.resolve("backup").toString();
+            cluster.send(0, "HSET", TAGS[0], "field", "value");
+            assertThat(commands.execute("cluster", "backup", address(cluster, 0), backup))
+                    .as(commands.said())
+                    .isZero();
+            cluster.send(0, "FLUSHALL");
+
+            assertThat(commands.execute("cluster", "restore", backup, address(cluster, 0), "--yes"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said())
+                    .contains(address(cluster, 3) + " has refused")
+                    .doesNotContain("[OK]");
+        }
+    }
+}

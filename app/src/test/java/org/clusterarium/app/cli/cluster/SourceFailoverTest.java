@@ -1,0 +1,72 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The source of a move is replaced by its replica while slots are open. */
+class SourceFailoverTest {
+    private static final String TAG = "{06S}";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theTargetLearnsTheNewOwnerAndServesAgain() {
+        Commands commands = new Commands(folder);
+        try (RealCluster cluster = RealCluster.start(3, 1)) {
+            String slot = Integer.toString(HashSlot.of(TAG.getBytes(StandardCharsets.UTF_8)));
+            String source = cluster.send(0, "CLUSTER", "MYID").text().orElseThrow();
+            String target = cluster.send(1, "CLUSTER", "MYID").text().orElseThrow();
+            cluster.send(0, "SET", "gone" + TAG, "value");
+            cluster.send(0, "SET", "left" + TAG, "value");
+            Eventually.isTrue(
+                    () -> "the replica has both",
+                    () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(2)));
+            cluster.send(1, "CLUSTER", "SETSLOT", slot, "IMPORTING", source);
+            cluster.send(0, "CLUSTER", "SETSLOT", slot, "MIGRATING", target);
+            NodeAddress there = cluster.addresses().get(1);
+            assertThat(cluster.send(
+                                    0,
+                                    "MIGRATE",
+                                    there.host(),
+                                    Integer.toString(there.port()),
+                                    "gone" + TAG,
+                                    "0",
+                                    "1000")
+                            .text())
+                    .contains("OK");
+            cluster.send(3, "CLUSTER", "FAILOVER");
+            Eventually.isTrue(
+                    () -> "the target holds the cluster for down",
+                    () -> cluster.send(1, "CLUSTER", "INFO").text().orElse("").contains("cluster_state:fail"));
+
+            String seed = cluster.addresses().get(2).hostAndPort();
+            assertThat(commands.execute("cluster", "check", seed)).isEqualTo(1);
+            assertThat(commands.out()).contains("According to " + there.hostAndPort());
+            assertThat(commands.execute("cluster", "fix", seed, "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            Eventually.isTrue(
+                    () -> "all is well",
+                    () -> commands.execute("cluster", "check", seed, "--accept", "MasterWithoutReplica") == 0);
+            for (String key : new String[] {"gone" + TAG, "left" + TAG}) {
+                assertThat(IntStream.of(1, 3)
+                                .mapToObj(node -> cluster.send(node, "GET", key))
+                                .filter(NodeReply.Text.of("value")::equals))
+                        .as("the owner has " + key)
+                        .hasSize(1);
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.clusterarium.app.cli.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
+import org.clusterarium.app.engine.history.HistoryStore;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.storage.RecordingStore;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code incident read}, with logs of real servers as people have them. */
+class IncidentCommandTest {
+    private static final Path LOGS = Path.of("../model/src/test/resources/server-logs");
+    private static final List<String> STORY =
+            List.of("No answer from 27020", "FAIL: 27020", "27025 asks for votes", "27025 has replaced 27020");
+
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+
+    @BeforeEach
+    void useOwnFolders() {
+        commands = new Commands(folder.resolve("settings"));
+    }
+
+    @Test
+    void aRecordedIncidentIsSavedAsAReportOnceTheNamesAreDecided() throws IOException {
+        long start = WallClock.micros() - 60_000_000;
+        NodeId master = new NodeId("a".repeat(NodeId.LENGTH));
+        try (HistoryStore store =
+                new HistoryStore(folder.resolve("settings/state/history/history.sqlite"), Clock.systemUTC())) {
+            store.put(
+                    "shop",
+                    new Incident(
+                            start,
+                            OptionalLong.empty(),
+                            HealthState.OUTAGE,
+                            List.of(new IncidentFact.MasterFailed(start, master)),
+                            Map.of(master, NodeAddress.of("billing-db", 7000))));
+        }
+        Path page = folder.resolve("night.html");
+        Path text = folder.resolve("night.md");
+
+        assertThat(commands.execute("incident", "show", "--out", page.toString()))
+                .isOne();
+        assertThat(commands.err()).contains("billing-db", "--replace-names");
+        assertThat(page).doesNotExist();
+
+        assertThat(commands.execute("incident", "show", "--out", page.toString(), "--replace-names"))
+                .as(commands.said())
+                .isZero();
+        assertThat(page)
+                .content()
+                .contains("<td>Master host01:7000 failed.</td>", "The state before the incident was not recorded.")
+                .doesNotContain("billing", "shop");
+        assertThat(commands.execute("incident", "show", "--out", text.toString(), "--keep-names"))
+                .isZero();
+        assertThat(text).content().startsWith("# Report on shop").contains("| Master billing-db:7000 failed. |");
+    }
+
+    @Test
+    void aFolderWithLogsBecomesAStoryAndARecording() throws IOException {
+        Path recording = folder.resolve("night.clusterarium");
+        int status = commands.execute(
+                "incident",
+                "read",
+                LOGS.resolve("redis-8.0").toString(),
+                "--time-zone",
+                "UTC",
+                "--out",
+                recording.toString());
+        assertThat(status).as(commands.said()).isZero();
+        assertThat(commands.out()).contains("2026-12-22 17:06:35.922  27025 has replaced 27020");
+        assertThat(commands.out()).containsSubsequence(STORY);
+        assertThat(RecordingStore.load(recording).events()).hasAtLeastOneElementOfType(TraceEvent.Promoted.class);
+    }
+
+    @Test
+    void dockerKubectlJournaldAndRotationChangeNothing() throws IOException {
+        Path logs = Files.createDirectory(folder.resolve("logs"));
+        changed(
+                "27020.log",
+                logs,
+                line -> "{\"log\":\"" + line + "\\n\",\"stream\":\"stdout\",\"time\":\"" + utc(line) + "\"}");
+        changed("27021.log", logs, line -> utc(line) + " " + line);
+        changed("27022.log", logs, line -> "Dec 22 " + line.split(" ")[4].substring(0, 8) + " db3 redis[7]: " + line);
+        changed("27023.log", logs, line -> "[pod/redis-3/redis] " + utc(line) + " " + line);
+        changed("27024.log", logs, line -> "redis-4-1  | " + line);
+        rotated("27025.log", logs);
+        assertThat(commands.execute("incident", "read", logs.toString(), "--time-zone", "UTC"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.out()).contains("of 6 servers").containsSubsequence(STORY);
+        assertThat(commands.err()).isEmpty();
+    }
+
+    @Test
+    void whatIsNoLogIsNamed() throws IOException {
+        Path letter = Files.writeString(folder.resolve("letter.txt"), "Dear Sir or Madam,\n");
+        assertThat(commands.execute("incident", "read", letter.toString(), "missing.log"))
+                .isEqualTo(1);
+        assertThat(commands.err())
+                .contains("letter.txt has no line that a Redis or Valkey server wrote")
+                .contains("missing.log does not exist");
+        assertThat(commands.execute("incident", "read", letter.toString(), "--time-zone", "Mars"))
+                .isEqualTo(2);
+    }
+
+    private static List<String> lines(String name) throws IOException {
+        return Files.readAllLines(LOGS.resolve("redis-8.0").resolve(name));
+    }
+
+    private static void changed(String name, Path to, UnaryOperator<String> change) throws IOException {
+        Files.write(to.resolve(name), lines(name).stream().map(change).toList());
+    }
+
+    /** The older half is compressed, and the end of that file is missing. */
+    private static void rotated(String name, Path to) throws IOException {
+        List<String> lines = lines(name);
+        int half = lines.size() / 2;
+        Files.write(to.resolve(name), lines.subList(half, lines.size()));
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(to.resolve(name + ".1.gz")))) {
+            out.write(String.join("\n", lines.subList(0, half)).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static String utc(String line) {
+        return "2026-12-22T" + line.split(" ")[4] + "123456Z";
+    }
+}

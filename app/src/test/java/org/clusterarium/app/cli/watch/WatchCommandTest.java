@@ -1,0 +1,188 @@
+package org.clusterarium.app.cli.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.clusterarium.app.engine.history.Http;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealRedis;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code clusterarium watch} on real servers, and the commands that read what it has recorded. */
+@Tag("slow")
+class WatchCommandTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    private Path folder;
+
+    private final List<JsonNode> posted = new CopyOnWriteArrayList<>();
+    private HttpServer webhook;
+    private Commands commands;
+
+    @BeforeEach
+    void listen() throws IOException {
+        commands = new Commands(folder);
+        webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext("/hook", exchange -> {
+            posted.add(JSON.readTree(exchange.getRequestBody()));
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        webhook.start();
+    }
+
+    @AfterEach
+    void stop() {
+        webhook.stop(0);
+    }
+
+    private String hook(String path) {
+        return "http://127.0.0.1:" + webhook.getAddress().getPort() + path;
+    }
+
+    private Path secrets(String text, String permissions) throws IOException {
+        Path file = Files.writeString(folder.resolve("secrets"), text);
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+    }
+
+    private List<JsonNode> outages() {
+        return posted.stream()
+                .filter(news -> news.path("worst").asText().equals("OUTAGE"))
+                .toList();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
+    void aFailedMasterIsAnnouncedRecordedAndServed() throws Exception {
+        Commands watch = new Commands(folder);
+        try (RealRedis master = RealRedis.start("--requirepass", "se same", "--repl-diskless-sync-delay", "0");
+                RealRedis replica = RealRedis.start(
+                        "--requirepass",
+                        "se same",
+                        "--masterauth",
+                        "se same",
+                        "--replicaof",
+                        "127.0.0.1",
+                        "" + master.address().port())) {
+            Eventually.isTrue("the replica follows", () -> replica.log().contains("Finished with success"));
+            String collector = "127.0.0.1:" + RealRedis.freePort();
+            String name = master.address().hostAndPort();
+            Path file =
+                    secrets("password=wrong\norders.password=se same\nwebhook=" + hook("/hook") + "\n", "rw-------");
+            Thread thread = Thread.ofPlatform()
+                    .start(() -> watch.execute(
+                            "watch",
+                            "orders=" + name + "," + replica.address().hostAndPort(),
+                            "--secrets",
+                            file.toString(),
+                            "--listen",
+                            collector));
+            try {
+                Eventually.isTrue(watch::said, () -> watch.out().contains("orders: At risk."));
+                assertThat(Http.post("http://" + collector + "/metrics", "text/plain", ""))
+                        .contains("clusterarium_state{deployment=\"orders\",state=\"at_risk\"} 1\n")
+                        .contains("redis_connected_slaves{deployment=\"orders\",addr=\"" + name + "\"} 1\n");
+
+                master.kill();
+                Eventually.isTrue(watch::said, () -> !outages().isEmpty());
+                master.startAgain();
+                Eventually.isTrue(watch::said, () -> outages().size() > 1);
+
+                assertThat(outages())
+                        .extracting(news -> news.path("event").asText())
+                        .containsExactly("WORSE", "RECOVERED");
+                assertThat(outages().getLast().path("text").asText())
+                        .contains("Master " + name + " failed. Clients could not write for ");
+                String id = outages().getLast().path("id").asText();
+                Eventually.isTrue(
+                        commands::said,
+                        () -> commands.execute("incident", "show", id, "--from", "http://" + collector) == 0
+                                && commands.out().contains("orders  Outage, resolved after"));
+            } finally {
+                thread.interrupt();
+                thread.join();
+            }
+            assertThat(commands.execute("incident", "list")).as(commands.said()).isZero();
+            assertThat(commands.out()).contains("Master " + name + " failed.");
+            assertThat(commands.execute("incident", "list", "--deployment", "shop"))
+                    .isOne();
+            assertThat(commands.err()).contains("There are: orders.");
+            assertThat(watch.said() + posted).doesNotContain("se same", "/hook");
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
+    void secretsThatOthersCanReadOrThatAreMisspelledAreRefusedWithoutBeingRepeated() throws IOException {
+        assertThat(commands.execute(
+                        "watch",
+                        "127.0.0.1:1",
+                        "--secrets",
+                        secrets("password=sesame", "rw-r-----").toString()))
+                .isOne();
+        assertThat(commands.err()).contains("Other users can read", "chmod 600");
+
+        assertThat(commands.execute(
+                        "watch",
+                        "127.0.0.1:1",
+                        "--secrets",
+                        secrets("# mine\nsesame", "rw-------").toString()))
+                .isOne();
+        assertThat(commands.said()).contains("Line 2").doesNotContain("sesame");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the command is for a Unix shell")
+    void aTestGoesToTheWebhookOfTheSystemdCredentialAndToTheCommand() throws IOException {
+        secrets("webhook=" + hook("/hook"), "r--r-----");
+        commands.set("CREDENTIALS_DIRECTORY", folder.toString());
+        Path got = folder.resolve("got");
+
+        int status = commands.execute(
+                "watch", "--test-notification", "--notify-command", "(echo $CLUSTERARIUM_EVENT; cat) > '" + got + "'");
+
+        assertThat(status).as(commands.said()).isZero();
+        assertThat(posted).singleElement().satisfies(news -> assertThat(got).hasContent("TEST\n" + news));
+    }
+
+    @Test
+    void whatDoesNotArriveIsToldWithoutTheAddressOfTheWebhook() {
+        assertThat(commands.execute(
+                        "watch", "--test-notification", "--webhook", hook("/token"), "--notify-command", "exit 3"))
+                .isOne();
+        assertThat(commands.said()).contains("HTTP status 404", "exit code 3").doesNotContain("token");
+    }
+
+    @Test
+    void whatIsMissingOrInUseIsNamedWithTheWayOut() {
+        assertThat(commands.execute("watch")).isOne();
+        assertThat(commands.err()).contains("No connection is saved");
+        assertThat(commands.execute(
+                        "watch",
+                        "127.0.0.1:1",
+                        "--listen",
+                        "127.0.0.1:" + webhook.getAddress().getPort()))
+                .isOne();
+        assertThat(commands.err()).contains("Choose another address with --listen");
+        assertThat(commands.execute("incident", "list")).isOne();
+        assertThat(commands.err()).contains("Nothing is recorded here");
+    }
+}

@@ -1,0 +1,241 @@
+package org.clusterarium.app.engine.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code clusterarium migrate} with real servers. */
+@Tag("slow")
+class MigrateJobTest {
+    @TempDir
+    Path folder;
+
+    private Commands commands;
+
+    @BeforeEach
+    void prepare() {
+        commands = new Commands(folder);
+    }
+
+    private int migrate(Servers source, Servers target, String options) {
+        return commands.execute(("migrate " + source.address() + " " + target.address() + " " + options)
+                .strip()
+                .split(" "));
+    }
+
+    private void refused(Servers source, Servers target, String options, String... words) {
+        assertThat(migrate(source, target, options)).as(commands.said()).isOne();
+        assertThat(commands.err()).contains(words);
+    }
+
+    private void done(Servers source, Servers target, String options) {
+        assertThat(migrate(source, target, options)).as(commands.said()).isZero();
+    }
+
+    @Test
+    void fromSentinelsToAClusterAndBack() throws Exception {
+        try (Servers old = Servers.withSentinel(TestServer.REDIS_7, folder);
+                Servers cluster = Servers.cluster(TestServer.VALKEY_9, 2, false)) {
+            old.run("RPUSH list a b; SET text x EX 9000; SELECT 3; SET other 1");
+            refused(
+                    old,
+                    cluster,
+                    "--yes --switch",
+                    "does not have database 3",
+                    "--skip-databases",
+                    "Nothing was changed");
+            refused(old, cluster, "--skip-databases", "--yes");
+            old.run("SELECT 3; FLUSHDB");
+
+            done(old, cluster, "--yes --switch");
+            assertThat(commands.out()).contains("Switched to", "Writes were paused for");
+            assertThat(cluster.content()).hasSize(2).isEqualTo(old.content());
+            assertThat(cluster.masters().stream()
+                            .map(master -> Servers.words(cluster.at(master, "DBSIZE")))
+                            .mapToInt(Integer::parseInt)
+                            .sum())
+                    .isEqualTo(2);
+            assertThat(old.ask("SET", "late", 1).complaint()).startsWith("NOPERM");
+
+            cluster.run("RPUSH list c; SADD set a");
+            refused(old, cluster, "--yes", "already begun", "--resume");
+            done(old, cluster, "--yes --resume --switch");
+            assertThat(commands.out()).contains("already switched");
+            done(cluster, old, "--yes --resume --switch --json");
+            assertThat(commands.out()).contains("\"switches\":2", "\"copiedKeys\":0", "\"differences\":0");
+            assertThat(old.content()).hasSize(3).isEqualTo(cluster.content());
+            old.run("SET again 1");
+
+            done(old, cluster, "--yes --finish --reopen");
+            cluster.run("SET open 1");
+            assertThat(Servers.words(old.ask("ACL", "USERS")) + Servers.words(cluster.ask("ACL", "USERS")))
+                    .isEqualTo("(default)(default)");
+            assertThat(folder.resolve("state/migrations")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void itRefusesWhatWouldLoseDataAndChangesNothing() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_7);
+                Servers target = Servers.single(TestServer.REDIS_7)) {
+            source.run("SETRANGE large 8000000 x");
+            target.run("SET mine 1");
+            refused(source, source, "--yes", "the same deployment");
+            refused(source, target, "--yes --resume", "no migration");
+            refused(source, target, "--yes", "is not empty", "--replace-target");
+            target.run("CONFIG SET maxmemory 4mb");
+            refused(source, target, "--yes --replace-target", "not have enough memory", "--allow-low-memory");
+            target.run("CONFIG SET maxmemory 0");
+            done(source, target, "--replace-target --dry-run");
+            assertThat(target.content()).containsOnlyKeys("0 mine");
+
+            done(source, target, "--yes --replace-target --switch");
+            assertThat(target.content()).containsOnlyKeys("0 large");
+        }
+    }
+
+    @Test
+    void passwordsAndRightsAreNamed() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_7);
+                Servers target = Servers.single(TestServer.REDIS_7)) {
+            source.run("HSET hash a 1");
+            target.run("ACL SETUSER default -restore; CONFIG SET requirepass right-secret");
+            commands.set("REDISCLI_AUTH", "wrong-secret");
+            refused(source, target, "--yes", "password");
+            commands.set("REDISCLI_AUTH", "right-secret");
+            refused(source, target, "--yes", "does not permit RESTORE");
+            target.run("ACL SETUSER default +restore");
+            done(source, target, "--yes --resume --switch");
+            try (Stream<Path> files = Files.walk(folder)) {
+                assertThat(files.filter(Files::isRegularFile))
+                        .allSatisfy(file -> assertThat(file)
+                                .content(StandardCharsets.ISO_8859_1)
+                                .doesNotContain("-secret"));
+            }
+        }
+    }
+
+    @Test
+    void aSourceWithoutReplicationIsScannedAndNeedsStoppedWrites() throws Exception {
+        try (Servers source = Servers.single(
+                        TestServer.REDIS_7, "--rename-command", "PSYNC", "", "--rename-command", "ACL", "");
+                Servers target = Servers.single(TestServer.VALKEY_9)) {
+            source.run("RPUSH list a b; SET text x EX 9000; SELECT 3; SET other 1");
+            refused(source, target, "--yes --switch", "--writes-stopped");
+            assertThat(commands.out()).contains("scans and compares");
+            done(source, target, "--yes --switch --writes-stopped");
+            assertThat(target.content()).hasSize(3).isEqualTo(source.content());
+        }
+    }
+
+    @Test
+    void theOldSideKeepsWhatWasLeftOutAndReopensWithoutTheNewOne() throws Exception {
+        try (Servers old = Servers.single(TestServer.REDIS_7);
+                Servers young = Servers.single(TestServer.REDIS_7, "--databases", "1")) {
+            old.run("SET copied 1; SELECT 3; SET skipped 1");
+            done(old, young, "--yes --switch --skip-databases");
+            young.run("FLUSHALL; SET later 1");
+            done(young, old, "--yes --resume --switch");
+            assertThat(old.content()).containsOnlyKeys("0 later", "3 skipped");
+
+            done(old, young, "--yes --resume --switch");
+            young.server(young.seed()).kill();
+            young.server(young.seed()).startAgain();
+            refused(young, old, "--yes --resume --switch", "restarted without its data", "--allow-source-loss");
+            young.server(young.seed()).kill();
+            assertThat(commands.execute("migrate", old.address(), "--finish", "--reopen", "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            old.run("SET open 1");
+            assertThat(old.content()).containsOnlyKeys("0 later", "0 open", "3 skipped");
+        }
+    }
+
+    @Test
+    void valuesOfModulesNeedTheModuleOrAreLeftWhereTheyAre() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_8_6);
+                Servers same = Servers.single(TestServer.REDIS_8_6);
+                Servers older = Servers.single(TestServer.REDIS_7)) {
+            source.run("VADD vectors VALUES 2 1 2 a; VADD vectors VALUES 2 3 1 b; SET text a");
+            refused(source, older, "--yes --switch", "does not have the module", "vectors", "--skip-modules");
+            done(source, older, "--yes --resume --switch --skip-modules");
+            assertThat(older.content()).containsOnlyKeys("0 text");
+            done(older, source, "--yes --resume --switch");
+            done(source, same, "--yes --switch");
+            assertThat(Servers.words(same.ask("VCARD", "vectors"))).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void streamsOfRedis88GoAnywhereAndArraysOnlyToServersThatHaveThem() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_8_8);
+                Servers same = Servers.single(TestServer.REDIS_8_8, "--rdbcompression", "no");
+                Servers older = Servers.single(TestServer.VALKEY_9)) {
+            source.run("XADD orders 1-1 item tea; XGROUP CREATE orders g 0; XREADGROUP GROUP g c STREAMS orders >;"
+                    + "XNACK orders g FAIL IDS 1 1-1; SELECT 3; ARINSERT seats ann 12 1.5 " + "long".repeat(50));
+            refused(source, older, "--dry-run", "cannot store arrays", "seats");
+            done(source, same, "--yes --switch");
+            assertThat(commands.said()).doesNotContain("another value");
+            same.run("SELECT 3; MOVE seats 0");
+            assertThat(Servers.words(same.ask("ARGET", "seats", 2))).isEqualTo("1.5");
+
+            same.run("DEL seats");
+            done(same, older, "--yes --switch");
+            assertThat(commands.said()).doesNotContain("another value");
+            assertThat(Servers.words(older.ask("XAUTOCLAIM", "orders", "g", "bob", 0, 0)))
+                    .contains("1-1 (item tea)");
+        }
+    }
+
+    @Test
+    void resumingDoesNotEmptyAnotherServerAtTheSameAddress() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_7);
+                Servers target = Servers.single(TestServer.REDIS_7)) {
+            try (Running running = new Running(folder.resolve("state/migrations"), source, target)) {
+                running.awaitFollowing();
+            }
+            target.run("FLUSHALL; SET mine 1");
+            refused(source, target, "--resume", "is not empty");
+            assertThat(target.content()).containsOnlyKeys("0 mine");
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRedirectThatFailsLeavesAWayBack() throws Exception {
+        try (Servers source = Servers.single(TestServer.REDIS_7);
+                Servers target = Servers.single(TestServer.REDIS_7)) {
+            refused(
+                    source,
+                    target,
+                    "--yes --switch --redirect false",
+                    "your command failed",
+                    "Applications must use " + target.address());
+            Path told = folder.resolve("told");
+            assertThat(commands.execute(
+                            "migrate",
+                            target.address(),
+                            source.address(),
+                            "--yes",
+                            "--resume",
+                            "--switch",
+                            "--redirect",
+                            "echo $CLUSTERARIUM_MASTERS > " + told))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(told).hasContent(source.address());
+            source.run("SET open 1");
+        }
+    }
+}

@@ -1,0 +1,279 @@
+package org.clusterarium.app.engine.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.app.engine.connect.DirectSocket;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a migration checks before it says [OK], and how the source gets its rights back. With real servers. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MigrationChecksTest {
+    private Servers old;
+    private Servers young;
+    private Path folder;
+    private Path migrations;
+    private Commands commands;
+
+    @BeforeAll
+    void start() {
+        old = Servers.single(TestServer.REDIS_7);
+        young = Servers.single(TestServer.REDIS_7);
+    }
+
+    @AfterAll
+    void end() throws Exception {
+        for (Servers side : new Servers[] {old, young}) {
+            if (side != null) {
+                side.close();
+            }
+        }
+    }
+
+    @BeforeEach
+    void reset(@TempDir Path temporary) {
+        folder = temporary;
+        migrations = folder.resolve("state/migrations");
+        commands = new Commands(folder);
+        for (Servers side : List.of(old, young)) {
+            side.ask("ACL", "USERS").items().stream()
+                    .map(Servers::words)
+                    .filter(user -> !user.equals("default"))
+                    .forEach(user -> side.ask("ACL", "DELUSER", user));
+            side.ask("REPLICAOF", "NO", "ONE");
+            side.run("ACL SETUSER default +@all; FLUSHALL");
+        }
+        old.run(IntStream.range(0, 300).mapToObj(i -> "SET key:" + i + " 1").collect(Collectors.joining(";")));
+    }
+
+    private void migrate(int status, String line, String... words) {
+        String all = "migrate " + line.replace("OLD", old.address()).replace("NEW", young.address()) + " --yes";
+        assertThat(commands.execute(all.split(" "))).as(commands.said()).isEqualTo(status);
+        assertThat(commands.said()).contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FLUSHALL", "SET key:7 other", "FLUSHALL; CONFIG RESETSTAT"})
+    void aTargetThatChangesAfterTheComparisonIsComparedAgain(String change) {
+        try (Running running = new Running(migrations, old, young)) {
+            running.awaitFollowing();
+            young.run(change);
+            running.switchOver();
+            assertThat(young.content()).hasSize(300).isEqualTo(old.content());
+            assertThat(running.notes()).containsSubsequence(Kind.TARGET_CHANGED, Kind.TARGET_CHECKED);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET key:7 2",
+                "DEL empty",
+                "SETRANGE long 2000 b",
+                "EXPIRE key:7 9000",
+                "DEL key:7; RPUSH key:7 1",
+                "SET extra 1"
+            })
+    void theShortcutForStringsMissesNoDifference(String change) {
+        old.run("SETRANGE long 2000 a");
+        old.ask("SET", "empty", "");
+        try (Running running = new Running(migrations, old, young)) {
+            running.awaitFollowing();
+            assertThat(running.status().comparison().keys()).isEqualTo(302);
+            young.run(change);
+            running.migration().compare();
+            running.awaitFollowing();
+            assertThat(running.status().comparison().differences()).isOne();
+            assertThat(young.content()).isEqualTo(old.content());
+        }
+    }
+
+    @Test
+    void aSwitchIsNotVerifiedIfAReplicaOfTheTargetHasRefusedKeys() {
+        old.run("HSET hash field value");
+        String port = Integer.toString(young.seed().port());
+        try (RealRedis replica =
+                RealRedis.start("--replicaof", "127.0.0.1", port, "--rename-command", "RESTORE", "PUT")) {
+            Eventually.isTrue(
+                    "the replica follows",
+                    () -> young.info(replica.address(), "master_link_status").equals("up"));
+
+            migrate(
+                    0,
+                    "OLD NEW --switch",
+                    "Done, not verified",
+                    replica.address().hostAndPort() + " has refused");
+
+            assertThat(commands.said()).doesNotContain("[OK]");
+        }
+    }
+
+    @Test
+    void aRepairThatDoesNotLastStopsTheMigration() throws Exception {
+        old.run("RPUSH jobs one");
+        try (ServerGateway gateway = Client.gateway();
+                DirectSocket worker = gateway.forMigration(young.seed(), NodeCommand.of("PING"))) {
+            worker.write(Collections.nCopies(20, NodeCommand.of("BLPOP", "jobs", 0)));
+            try (Running running = new Running(migrations, old, young)) {
+                assertThat(running.failure()).isEqualTo(Kind.NOT_REPAIRED);
+                assertThat(running.status().comparison().differences()).isOne();
+            }
+        }
+    }
+
+    @Test
+    void theComparisonDoesNotDeleteTheLastCopyOfMostKeys() {
+        try (Running running = new Running(migrations, old, young)) {
+            running.awaitFollowing();
+            young.run(
+                    IntStream.range(0, 400).mapToObj(i -> "SET own:" + i + " 1").collect(Collectors.joining(";")));
+            running.migration().compare();
+            assertThat(running.failure()).isEqualTo(Kind.SOURCE_EMPTY);
+        }
+        assertThat(young.content()).hasSize(700);
+        try (Running running = new Running(migrations, old, young, Kind.SOURCE_EMPTY)) {
+            running.awaitFollowing();
+            assertThat(young.content()).isEqualTo(old.content());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VALKEY_9", "REDIS_8_6"})
+    void fieldsThatExpireInTheTargetWhileWritesAreOnTheWayComeBackWhole(TestServer version) throws Exception {
+        try (Servers source = Servers.single(version);
+                Servers target = Servers.single(version);
+                Running running = new Running(migrations, source, target)) {
+            running.awaitFollowing();
+            source.run("HSET counted name a n 100; HEXPIRE counted 9000 FIELDS 1 n; COPY counted kept");
+            running.awaitEqual(source, target);
+            running.migration().pause(true);
+            running.await("the pause", () -> running.status().delayMillis() > 200);
+            source.run("HINCRBY counted n 1; HEXPIRE counted 18000 FIELDS 1 n; HSETEX kept FXX KEEPTTL FIELDS 1 n 5");
+            // as their expiry would
+            target.run("HDEL counted n; HDEL kept n");
+            running.migration().pause(false);
+            running.awaitEqual(source, target);
+            Object[] expiry = {"HPEXPIRETIME", "kept", "FIELDS", 1, "n"};
+            running.await("the same expiry", () -> target.ask(expiry).equals(source.ask(expiry)));
+        }
+    }
+
+    @Test
+    void theMasterOfATargetIsNotEmptied() throws Exception {
+        try (Servers other = Servers.single(TestServer.REDIS_7)) {
+            other.run("SET order 1");
+            try (Running running = new Running(migrations, old, young, Kind.TARGET_NOT_EMPTY)) {
+                running.awaitFollowing();
+                young.run("REPLICAOF 127.0.0.1 " + other.seed().port());
+                assertThat(running.failure()).isEqualTo(Kind.TARGET_IS_REPLICA);
+            }
+            Eventually.isTrue(
+                    "it replicates",
+                    () -> young.info(young.seed(), "master_link_status").equals("up"));
+            migrate(1, "OLD NEW --resume --replace-target", "is a replica of " + other.address());
+            Folders.delete(migrations);
+            migrate(1, "OLD NEW --replace-target", "is a replica of " + other.address(), "Nothing was changed");
+            assertThat(other.content()).containsOnlyKeys("0 order");
+        }
+    }
+
+    @Test
+    void usersThatCanWriteByASelectorAreNamed() {
+        old.ask("ACL", "SETUSER", "orders", "on", "nopass", "(+set ~*)");
+        old.ask("ACL", "SETUSER", "reports", "on", "nopass", "(+get ~*)");
+        migrate(1, "OLD NEW --switch", "by an ACL selector: orders.", "--writes-stopped");
+        migrate(0, "OLD NEW --switch --writes-stopped", "Done, not verified");
+        assertThat(commands.said()).doesNotContain("[OK]");
+    }
+
+    @Test
+    void theRightsComeBackWithoutTheStateFolder() {
+        old.run("ACL SETUSER shop on >secret ~shop:* +@read +@write -del +select|0");
+        String rights = Servers.words(old.ask("ACL", "LIST"));
+        migrate(0, "OLD NEW --switch", "[OK]", "Checked: 300 keys were compared", "ACL SETUSER default +@all");
+        assertThat(old.ask("ACL", "LIST").items().stream().map(Servers::words))
+                .filteredOn(user -> user.contains("clusterarium-migration:"))
+                .hasSize(2)
+                .allMatch(user -> user.contains(" off ") && !user.contains("#"));
+        Folders.delete(migrations);
+
+        migrate(1, "OLD NEW --resume", "--finish --reopen");
+        migrate(1, "NEW OLD --replace-target", "--finish --reopen");
+        migrate(0, "OLD --finish --reopen", "[OK]");
+        assertThat(Servers.words(old.ask("ACL", "LIST"))).isEqualTo(rights);
+        assertThat(migrations).isEmptyDirectory();
+        migrate(1, "OLD --finish --reopen", "Nothing was changed");
+    }
+
+    @Test
+    void theRightsComeBackAfterACrashInTheSwitchWithoutTheTarget() {
+        // the steps of a switch up to the one that makes the source read-only
+        try (ServerGateway gateway = Client.gateway()) {
+            Side side = old.side(gateway);
+            side.complete();
+            MigrationRecord record = MigrationRecord.of("old", "new").withServers(side.places(), List.of("gone:6379"));
+            try (MigrationFolder state =
+                            MigrationFolder.take(migrations.resolve("killed"), none -> Optional.of(record));
+                    WriteAccess access = new WriteAccess(side, "old", state)) {
+                access.remember(side.last());
+                access.close(side.last());
+            }
+        }
+        assertThat(old.ask("SET", "a", 1).complaint()).startsWith("NOPERM");
+        migrate(0, "OLD --finish --reopen", "[OK]");
+        old.run("SET a 1");
+        assertThat(migrations).isEmptyDirectory();
+    }
+
+    @Test
+    void rightsThatWereSavedInAFileAreAnnouncedAndComeBackAfterARestart() throws Exception {
+        Path users = Files.createFile(folder.resolve("users.acl"));
+        try (Servers saving = Servers.single(TestServer.REDIS_7, "--aclfile", users.toString())) {
+            migrate(0, saving.address() + " NEW --switch", "[OK]");
+            saving.run("ACL SAVE");
+            migrate(0, saving.address() + " NEW --finish --reopen", "in a file: " + saving.address(), "CONFIG REWRITE");
+            saving.server(saving.seed()).kill();
+            saving.server(saving.seed()).startAgain();
+            assertThat(saving.ask("SET", "a", 1).complaint()).startsWith("NOPERM");
+            migrate(0, saving.address() + " --finish --reopen", "[OK]");
+            saving.run("SET a 1");
+        }
+    }
+
+    @Test
+    void aClientThatStaysOnTheOldSideIsReported() {
+        try (Running running = new Running(migrations, old, young)) {
+            running.switchOver();
+            running.awaitFollowing();
+            assertThat(running.status().trouble()).isEmpty();
+            old.ask("SET", "late", 1);
+            running.await("the warning", () -> running.status().trouble().isPresent());
+            assertThat(running.status().trouble().map(Notice::kind)).contains(Kind.WRITES_REFUSED);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package org.clusterarium.app.engine.monitor.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.history.HistoryStore;
+import org.clusterarium.app.engine.monitor.remote.Connector;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.Figures;
+import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The window and the collector watch the same deployment, and either of them may end or be killed. */
+class RecorderTest {
+    private static final String NAME = "orders";
+    private static final long MINUTE = 60_000_000;
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> complaints = new CopyOnWriteArrayList<>();
+    private final long start = WallClock.micros() - MINUTE;
+    private RemoteSession session;
+
+    @BeforeEach
+    void connect() {
+        ConnectionSettings settings = ConnectionSettings.to(NAME, List.of(NodeAddress.of("127.0.0.1", 1)));
+        session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings));
+    }
+
+    @AfterEach
+    void disconnect() {
+        session.close();
+    }
+
+    private Path file() {
+        return folder.resolve("history/history.sqlite");
+    }
+
+    private Recorder recorder(Incident... seen) {
+        Recorder recorder = new Recorder(file(), complaints::add);
+        recorder.follow(session);
+        DeploymentSnapshot now = new DeploymentSnapshot(
+                start + MINUTE, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+        HealthVerdict standing = new HealthVerdict(
+                Health.of(List.of(), Health.Circumstances.DEFAULT), Allowance.NONE, false, OptionalLong.empty());
+        recorder.note(new DeploymentStatus(
+                NAME, standing, start, now, Figures.of(now, Optional.empty()), List.of(), List.of(seen), List.of()));
+        return recorder;
+    }
+
+    private static Incident open(long since) {
+        return new Incident(
+                since,
+                OptionalLong.empty(),
+                HealthState.UNKNOWN,
+                List.of(new IncidentFact.NoAnswer(since, OptionalLong.empty())),
+                Map.of());
+    }
+
+    private static void awaitOnly(Recorder recorder, Incident expected) {
+        Eventually.isTrue("only this is recorded: " + expected, () -> {
+            try {
+                return recorder.history().incidents(NAME, 0, Long.MAX_VALUE).equals(List.of(expected));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    @Test
+    void anIncidentThatBothSeeIsRecordedOnceAndGoesOnWhenTheFirstEnds() {
+        Incident ofCollector = open(start + 400_000);
+        Recorder window = recorder(open(start));
+        awaitOnly(window, open(start));
+        try (Recorder collector = recorder(ofCollector)) {
+            window.close();
+
+            awaitOnly(collector, ofCollector);
+        }
+        assertThat(complaints).isEmpty();
+    }
+
+    @Test
+    void anIncidentOfAKilledProcessDoesNotLastForEver() throws IOException {
+        try (HistoryStore store = new HistoryStore(file(), Clock.systemUTC())) {
+            store.put(NAME, open(start));
+        }
+        try (Recorder next = recorder()) {
+            awaitOnly(next, open(start).interrupted(start));
+        }
+    }
+
+    @Test
+    void whatCannotBeWrittenIsToldOnceAndWrittenLater() throws IOException {
+        Path inTheWay = Files.createFile(folder.resolve("history"));
+        try (Recorder recorder = recorder(open(start))) {
+            Eventually.isTrue("it complains", () -> !complaints.isEmpty());
+            Files.delete(inTheWay);
+
+            awaitOnly(recorder, open(start));
+        }
+        assertThat(complaints).hasSize(1);
+    }
+}

@@ -1,0 +1,106 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.Figure;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.Particle;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.topology.TopologyViewModel;
+import org.junit.jupiter.api.Test;
+
+/** A viewer who kills the master of a simulation sees each step of the Sentinels in turn. */
+class SentinelSceneTest {
+    private static final long SECOND = 1_000_000;
+    private static final long FRAME = 20_000;
+    private static final Viewport SCREEN = new Viewport(920, 420, Locale.ENGLISH, true, false);
+
+    private final VirtualLab lab = VirtualLab.form(new VirtualLab.Options("watched", LabOptions.SENTINELS, 5));
+    private final MomentViewModel moment = new MomentViewModel();
+    private final TopologyViewModel picture = new TopologyViewModel(moment, new SelectionViewModel());
+    /** For how many frames each kind of message was seen, in the order in which they appeared. */
+    private final Map<MessageKind, Integer> messages = new LinkedHashMap<>();
+
+    private final Set<String> labels = new LinkedHashSet<>();
+    private double fullestTimer;
+    private long mostLeaders;
+
+    @Test
+    void suspicionAgreementElectionAndOrdersFollowEachOther() {
+        lab.runFor(3 * SECOND);
+        long killed = lab.nowMicros();
+        lab.inject(new Fault.KillHost("host01"));
+        lab.runFor(20 * SECOND);
+        moment.deployment().set(Optional.of(lab));
+
+        for (long now = killed; now < lab.nowMicros(); now += FRAME) {
+            look(now);
+        }
+        // an election takes a millisecond
+        labels.clear();
+        lab.timeline().events(killed, lab.nowMicros()).forEach(event -> read(event.timeMicros()));
+
+        assertThat(messages.keySet())
+                .contains(MessageKind.PING, MessageKind.PONG)
+                .filteredOn(kind -> !kind.isGossip())
+                .containsExactly(
+                        MessageKind.IS_DOWN,
+                        MessageKind.DOWN,
+                        MessageKind.AUTH_REQUEST,
+                        MessageKind.AUTH_ACK,
+                        MessageKind.PROMOTE,
+                        MessageKind.FOLLOW);
+        assertThat(messages.values()).as("long enough to be read").allMatch(frames -> frames * FRAME >= 650_000);
+        assertThat(labels)
+                .containsSubsequence(
+                        "A is down (sdown)",
+                        "odown: 2 Sentinels agree",
+                        "Sentinel, candidate",
+                        "2 of 2 votes",
+                        "Sentinel, leader");
+        assertThat(labels).contains("names A as master");
+        assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
+        assertThat(mostLeaders).isEqualTo(1);
+        assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
+    }
+
+    private void read(long now) {
+        moment.seek(now);
+        LiveScene scene = picture.scene(SCREEN);
+        scene.actors()
+                .forEach(actor ->
+                        labels.addAll(List.of(actor.role().text(), actor.note().text())));
+        mostLeaders = Math.max(
+                mostLeaders,
+                scene.actors().stream()
+                        .filter(actor -> actor.role().text().endsWith("leader"))
+                        .count());
+    }
+
+    private void look(long now) {
+        read(now);
+        Motion motion = picture.motion(message -> "");
+        motion.messages().keySet().stream()
+                .map(Particle::kind)
+                .distinct()
+                .forEach(kind -> messages.merge(kind, 1, Integer::sum));
+        motion.sprites().stream()
+                .flatMap(sprite -> sprite.figures().stream())
+                .forEach(figure -> fullestTimer =
+                        Math.max(fullestTimer, figure instanceof Figure.Ring ring ? ring.fraction() : 0));
+    }
+}

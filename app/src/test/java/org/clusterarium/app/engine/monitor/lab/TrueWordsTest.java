@@ -1,0 +1,151 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.chaos.MomentWriter;
+import org.clusterarium.views.chaos.StoryFormatter;
+import org.clusterarium.views.chaos.StorySentence;
+import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.timeline.Phase;
+import org.clusterarium.views.words.NodeNames;
+import org.junit.jupiter.api.Test;
+
+/** Headline, story and timeline do not look well while a simulated lab is not. */
+class TrueWordsTest {
+    private static final long SECOND = 1_000_000;
+    private static final LabOptions CLUSTER = new LabOptions(3, 3, 1, 7000, 2_000);
+
+    @Test
+    void aCutIsARiskAtOnceAndNoNodeBehindItIsCalledDown() {
+        VirtualLab lab = form(CLUSTER);
+        play(lab, new Fault.Partition(List.of("host01")), 1);
+        assertThat(standing(lab).health().state()).isEqualTo(HealthState.AT_RISK);
+        assertThat(headline(lab)).isEqualTo("The network between the hosts is cut");
+
+        lab.runFor(8 * SECOND);
+        assertThat(standing(lab).health().findings()).noneMatch(Finding.NodeFailed.class::isInstance);
+        assertThat(phase(lab)).isEqualTo(Phase.Kind.SPLIT);
+
+        play(lab, new Fault.HealPartition(), 8);
+        assertThat(phase(lab)).isEqualTo(Phase.Kind.BACK);
+    }
+
+    @Test
+    void theTimelineShowsASplitBrainUntilTheOldMasterFollows() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.Partition(List.of("host01")), 15);
+        assertThat(phase(lab)).isEqualTo(Phase.Kind.SPLIT);
+
+        play(lab, new Fault.HealPartition(), 25);
+        assertThat(phase(lab)).isNotEqualTo(Phase.Kind.SPLIT);
+    }
+
+    @Test
+    void whileSentinelsWatchNobodyIsToldToPromoteByHand() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.KillNode(lab.nodes().getFirst().id()), 1);
+
+        assertThat(standing(lab).health().findings()).noneMatch(Finding.NoMaster.class::isInstance);
+        assertThat(headline(lab)).contains("The Sentinels will promote");
+    }
+
+    @Test
+    void theLossOfMostSentinelsComesBeforeNodesThatAreDown() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.KillHost("host02"), 0);
+        play(lab, new Fault.KillHost("host03"), 8);
+
+        assertThat(headline(lab)).contains("no replica would take over");
+    }
+
+    @Test
+    void aMasterThatReturnsEmptyIsNotBackAndInSync() {
+        VirtualLab lab = form(new LabOptions(3, 3, 0, 7000, 2_000));
+        lab.runFor(30 * SECOND);
+        play(lab, new Fault.KillHost("host01"), 4);
+        play(lab, new Fault.EmptyHost("host01"), 1);
+        play(lab, new Fault.BootHost("host01"), 10);
+
+        assertThat(story(lab))
+                .anyMatch(line -> line.startsWith("A is back with 0 of its"))
+                .noneMatch(line -> line.startsWith("All nodes"));
+        assertThat(phase(lab)).isEqualTo(Phase.Kind.EMPTIED);
+    }
+
+    @Test
+    void aReplicaThatDoesNotActIsNotPromisedForLong() {
+        VirtualLab lab = form(CLUSTER);
+        lab.latest()
+                .topology()
+                .nodes()
+                .forEach(node -> lab.gateway()
+                        .send(node.address(), NodeCommand.of("CONFIG", "SET", "cluster-replica-validity-factor", "1")));
+        lab.runFor(SECOND);
+        play(lab, new Fault.KillHost("host01"), 0);
+        play(lab, new Fault.PauseHost("host03"), 30);
+        play(lab, new Fault.ResumeHost("host03"), 12);
+
+        assertThat(new MomentWriter(Locale.ENGLISH)
+                        .write(lab.timeline(), lab.nowMicros())
+                        .now())
+                .isEqualTo("A has failed, and no replica has taken over.");
+    }
+
+    @Test
+    void nodesThatEndOnAFullDiskAreNotLeftUnexplained() {
+        VirtualLab lab = form(CLUSTER);
+        play(lab, new Fault.FullDisk("host01"), 0);
+        play(lab, new Fault.KillHost("host02"), 10);
+
+        assertThat(story(lab))
+                .contains("A stopped by itself: its disk is full")
+                .noneMatch(line -> line.startsWith("B stopped"));
+    }
+
+    private static VirtualLab form(LabOptions options) {
+        return VirtualLab.form(new VirtualLab.Options("test", options, 5));
+    }
+
+    private static void play(VirtualLab lab, Fault fault, long seconds) {
+        lab.inject(fault);
+        lab.runFor(seconds * SECOND + 1);
+    }
+
+    private static HealthVerdict standing(VirtualLab lab) {
+        return HealthJudge.stand(
+                new HealthJudge().diagnose(lab.latest(), lab, true, Map.of()),
+                lab.latest(),
+                Optional.empty(),
+                Allowance.NONE);
+    }
+
+    private static String headline(VirtualLab lab) {
+        return new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing(lab), NodeNames.of(lab.latest()));
+    }
+
+    private static List<String> story(VirtualLab lab) {
+        return new StoryFormatter(Locale.ENGLISH)
+                .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest()).stream()
+                        .map(StorySentence::text)
+                        .toList();
+    }
+
+    private static Phase.Kind phase(VirtualLab lab) {
+        return Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind();
+    }
+}

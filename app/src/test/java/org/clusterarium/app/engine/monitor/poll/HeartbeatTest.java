@@ -1,0 +1,81 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.support.Eventually;
+import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.observe.Surroundings;
+import org.junit.jupiter.api.Test;
+
+/** The clock of the poller runs ahead, so that the deployment has been calm for long enough. */
+class HeartbeatTest {
+    private static final long SECOND = 1_000_000;
+    private static final PollRhythm QUICK =
+            new PollRhythm(Duration.ofMillis(20), Duration.ofMillis(20), Duration.ofMillis(20), Duration.ofSeconds(20));
+
+    private final AtomicLong clock = new AtomicLong(SECOND);
+    private final List<DeploymentSnapshot> polls = new CopyOnWriteArrayList<>();
+
+    @Test
+    void heartbeatsReplacePollsAndStillTellWhenAServerStopped() {
+        try (RealCluster cluster = RealCluster.start(2, 0, "--cluster-node-timeout", "60000");
+                ServerGateway gateway = new ServerGateway(
+                        ConnectionMode.OBSERVE,
+                        SecretSupplier.NONE,
+                        GatewayLimits.DEFAULT.withCommandTimeout(QUICK.timeout()));
+                TopologyPoller poller = new TopologyPoller(
+                        gateway,
+                        PollPlan.of(cluster.addresses(), QUICK),
+                        clock::get,
+                        () -> Surroundings.REMOTE,
+                        polls::add)) {
+            poller.hideWhile(() -> true);
+            poller.start();
+            Eventually.isTrue("twenty heartbeats pass without a poll", () -> {
+                int before = polls.size();
+                clock.addAndGet(4 * SECOND);
+                awaitHeartbeats(cluster, 20);
+                return polls.size() == before;
+            });
+            long alive = clock.get();
+
+            cluster.server(1).kill();
+
+            Eventually.isTrue("the death is seen", () -> !silent().isEmpty());
+            assertThat(silent())
+                    .singleElement()
+                    .extracting(NodeStatus::asOfMicros)
+                    .isEqualTo(alive);
+        }
+    }
+
+    private List<NodeStatus> silent() {
+        return polls.getLast().nodes().values().stream()
+                .filter(node -> !node.reachable())
+                .toList();
+    }
+
+    private static void awaitHeartbeats(RealCluster cluster, int count) {
+        long wanted = questions(cluster) + count;
+        Eventually.isTrue("the server is asked", () -> questions(cluster) >= wanted);
+    }
+
+    private static long questions(RealCluster cluster) {
+        Matcher calls = Pattern.compile("cmdstat_cluster\\|info:calls=(\\d+)")
+                .matcher(cluster.send(1, "INFO", "commandstats").text().orElse(""));
+        return calls.find() ? Long.parseLong(calls.group(1)) : 0;
+    }
+}

@@ -1,0 +1,113 @@
+package org.clusterarium.app.engine.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MoveDriver;
+import org.junit.jupiter.api.Test;
+
+/** What follows from the answers of servers, as Valkey 9.1.2 and others give them. */
+class ServerFeaturesTest {
+    private static final String VALKEY = "redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.2\r\n";
+    private static final String KEYS = "db0:keys=5,expires=0,avg_ttl=0\r\n";
+    private static final NodeReply KNOWN =
+            new NodeReply.Array(List.of(new NodeReply.Nil(), new NodeReply.Array(List.of())));
+
+    private static ServerFeatures asked(String info, String databases) {
+        return asked(info, databases, "");
+    }
+
+    private static ServerFeatures asked(String info, String databases, String commands) {
+        return ServerFeatures.of(List.of(
+                KNOWN,
+                NodeReply.Text.of(info),
+                pair("cluster-databases", databases),
+                pair("cluster-node-timeout", "2000"),
+                pair("databases", "16"),
+                NodeReply.Text.of(commands),
+                new NodeReply.Array(List.of()),
+                new NodeReply.Nil(),
+                new NodeReply.Nil()));
+    }
+
+    private static NodeReply pair(String name, String value) {
+        return new NodeReply.Array(
+                value.isEmpty() ? List.of() : List.of(NodeReply.Text.of(name), NodeReply.Text.of(value)));
+    }
+
+    private static MoveDriver driver(ServerFeatures one, ServerFeatures other) {
+        return MoveDriver.choose(one.migrations(), other.migrations());
+    }
+
+    @Test
+    void valkeyWithSeveralDatabasesMovesKeysOneByOneWhateverIsInThem() {
+        ServerFeatures one = asked(VALKEY + KEYS, "1");
+        assertThat(driver(one, one)).isEqualTo(MoveDriver.MIGRATESLOTS);
+        ServerFeatures several = asked(VALKEY + KEYS, "16");
+        assertThat(driver(several, several)).isEqualTo(MoveDriver.SETSLOT);
+        assertThat(several.databases()).isEqualTo(16);
+        assertThat(driver(several, one)).isEqualTo(MoveDriver.SETSLOT);
+        ServerFeatures silent = asked(VALKEY + KEYS + "db3:keys=1,expires=0,avg_ttl=0\r\n", "");
+        assertThat(silent.tells()).isTrue();
+        assertThat(silent.databases()).as("in use").isEqualTo(4);
+        assertThat(driver(silent, silent)).isEqualTo(MoveDriver.SETSLOT);
+    }
+
+    @Test
+    void redisMovesKeysOneByOneWhereMsetexIsUsed() {
+        String info = "redis_version:8.6.3\r\n" + KEYS;
+        ServerFeatures usual = asked(info, "1", "cmdstat_mset:calls=3,usec=9\r\n");
+        assertThat(driver(usual, usual)).isNotEqualTo(MoveDriver.SETSLOT);
+        ServerFeatures risky = asked(info, "1", "cmdstat_msetex:calls=3,usec=9\r\n");
+        assertThat(driver(risky, usual)).isEqualTo(MoveDriver.SETSLOT);
+    }
+
+    @Test
+    void valkeyMovesKeysOneByOneWhereScriptsRunInTransactions() {
+        String exec = "cmdstat_exec:calls=3,usec=9\r\n";
+        String eval = "cmdstat_eval:calls=3,usec=9\r\n";
+        ServerFeatures calm = asked(VALKEY + KEYS, "1", exec);
+        ServerFeatures risky = asked(VALKEY + KEYS, "1", exec + eval);
+        assertThat(driver(calm, calm)).isEqualTo(MoveDriver.MIGRATESLOTS);
+        assertThat(driver(calm, risky)).isEqualTo(MoveDriver.SETSLOT);
+        assertThat(driver(risky, calm)).isEqualTo(MoveDriver.SETSLOT);
+    }
+
+    @Test
+    void aLimitIsAnEndOfRoomWhetherKeysAreDeletedThenOrWritesRefused() {
+        String memory = VALKEY + "used_memory:60\r\nmaxmemory:100\r\nmaxmemory_policy:";
+        ServerFeatures cache = asked(memory + "allkeys-lru\r\n", "1");
+        assertThat(cache.roomBytes()).isEqualTo(40);
+        assertThat(cache.evicts()).isTrue();
+        ServerFeatures store = asked(memory + "noeviction\r\n", "1");
+        assertThat(store.roomBytes()).isEqualTo(40);
+        assertThat(store.evicts()).isFalse();
+        assertThat(asked(VALKEY, "1").roomBytes()).as("without a limit").isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void aServerOutsideAClusterHasAsManyDatabasesAsConfigured() {
+        assertThat(asked("redis_version:8.0.6\r\ncluster_enabled:0\r\n", "").databases())
+                .isEqualTo(16);
+        assertThat(asked("redis_version:8.0.6\r\ncluster_enabled:1\r\n", "").databases())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void whatIsNotToldIsTakenForHarmless() {
+        NodeReply refused = new NodeReply.Error("NOPERM no permissions");
+        ServerFeatures server = ServerFeatures.of(Collections.nCopies(ServerFeatures.QUESTIONS.size(), refused));
+        assertThat(server).isEqualTo(ServerFeatures.SILENT);
+        assertThat(server.mayHoldKeyThatStalls()).isFalse();
+    }
+
+    @Test
+    void onlyAServerWithSoMuchMemoryInUseMayHoldAKeyThatOutlastsTheNodeTimeout() {
+        assertThat(asked(VALKEY + "used_memory:50000000\r\n", "1").mayHoldKeyThatStalls())
+                .isFalse();
+        assertThat(asked(VALKEY + "used_memory:60000000\r\n", "1").mayHoldKeyThatStalls())
+                .isTrue();
+    }
+}

@@ -1,0 +1,108 @@
+package org.clusterarium.app.engine.operation.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReshardPlanner;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.api.Test;
+
+class RunProgressTest {
+    private static final int ALL = 10;
+
+    private final OperationState state = state();
+    private final List<OperationListener.Progress> told = new ArrayList<>();
+    private final RunProgress progress = new RunProgress(() -> state, told::add);
+
+    @Test
+    void legsThatFollowEachOtherByThemselvesAreToldAsOne() {
+        attempt(4, 0, 100);
+        progress.goesOn();
+        attempt(6, 4, 50);
+        assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 10);
+        assertThat(told).extracting(OperationListener.Progress::foundSlots).containsExactly(0, 0);
+        assertThat(told).extracting(OperationListener.Progress::keys).containsExactly(100L, 150L);
+        assertThat(now().movedKeys()).isEqualTo(150);
+    }
+
+    @Test
+    void aLegThatAPersonAskedForIsToldByItself() {
+        attempt(4, 0, 100);
+        progress.goesOn();
+        progress.startsAnew();
+        attempt(6, 4, 50);
+        assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 6);
+        assertThat(now().movedKeys()).as("of the whole operation").isEqualTo(150);
+    }
+
+    @Test
+    void keysOfALegBeforeAreNotCountedAgainForOneThatToldNothing() {
+        attempt(4, 0, 100);
+        progress.begins();
+        progress.ends();
+        assertThat(now().movedKeys()).isEqualTo(100);
+    }
+
+    @Test
+    void whatIsWaitedForIsToldOnce() {
+        Optional<Reason> successor = Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, id(1)));
+        progress.awaits(successor);
+        assertThat(told).as("nothing has begun").isEmpty();
+        attempt(4, 0, 100);
+        progress.awaits(successor);
+        progress.awaits(successor);
+        progress.awaits(Optional.empty());
+        assertThat(told)
+                .extracting(OperationListener.Progress::awaited)
+                .containsExactly(Optional.empty(), successor, Optional.empty());
+    }
+
+    private void attempt(int slots, int found, long keys) {
+        progress.begins();
+        progress.progressed(new OperationListener.Progress(
+                state,
+                slots,
+                found,
+                ALL,
+                Map.of(0, slots + found),
+                new OperationListener.Keys(keys, 0, 0),
+                0,
+                false,
+                Optional.empty()));
+        progress.ends();
+    }
+
+    private OperationProgress now() {
+        return progress.at(OperationPace.FULL, Optional.empty());
+    }
+
+    private static OperationState state() {
+        ClusterTopology now =
+                ClusterNodesParser.parse(line(1, "myself,master", "0-16383") + "\n" + line(2, "master", ""));
+        return OperationState.of(OperationJournals.prepare(
+                ReshardPlanner.plan(ClusterPicture.of(now), new ReshardRequest.Number(id(2), ALL, List.of())),
+                now,
+                ALL));
+    }
+
+    private static NodeId id(int number) {
+        return new NodeId(Integer.toString(number).repeat(NodeId.LENGTH));
+    }
+
+    private static String line(int node, String flags, String slots) {
+        return id(node) + " 127.0.0.1:700" + node + "@1700" + node + " " + flags + " - 0 0 " + node + " connected "
+                + slots;
+    }
+}

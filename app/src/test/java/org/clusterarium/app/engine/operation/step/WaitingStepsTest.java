@@ -1,0 +1,186 @@
+package org.clusterarium.app.engine.operation.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.junit.jupiter.api.Test;
+
+/** Steps that wait for a node, in a time that passes as the test says. */
+class WaitingStepsTest {
+    private static final NodeId AWAY = new NodeId("a".repeat(40));
+    private static final NodeId OTHER = new NodeId("b".repeat(40));
+    private static final String NODES = AWAY + " 10.0.0.1:6379@16379 master - 0 0 1 connected 0-99\n" + OTHER
+            + " 10.0.0.2:6379@16379 myself,master - 0 0 2 connected 100-16383\n";
+
+    private final Clock clock = new Clock();
+
+    private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
+        return new StepContext(
+                new OperationContext(
+                        new TwoNodes(away, other),
+                        SecretSupplier.NONE,
+                        (node, sink) -> {
+                            throw new IllegalStateException("no data is asked for");
+                        },
+                        Path.of(""),
+                        clock),
+                new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
+                ClusterNodesParser.parse(NODES),
+                ServerCapabilities.MINIMAL,
+                RunnerOptions.DEFAULT);
+    }
+
+    private static RunningStep start(StepContext context, PlanStep planned) {
+        return RunningStep.start(context, Step.of(context, planned));
+    }
+
+    @Test
+    void afterSecondsItIsToldWhichNodeIsWaitedFor() {
+        RunningStep step =
+                start(context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
+        clock.pass(1);
+        assertThat(step.awaited()).isEmpty();
+        clock.pass(4);
+        assertThat(step.awaited()).hasValueSatisfying(why -> {
+            assertThat(why.what()).isEqualTo(PlanObstacle.GIVES_NO_ANSWER);
+            assertThat(why.facts()).startsWith(AWAY);
+        });
+        clock.pass(900);
+        assertThat(step.awaited()).isEmpty();
+        assertThat(step.failure().orElseThrow().what()).isEqualTo(PlanObstacle.AFTER);
+    }
+
+    /** Without the master's password a replica begins a copy each second, which is refused. */
+    @Test
+    void aCopyMayTakeItsTimeButNotOneThatNeverBegins() {
+        String served = "role:master\r\nslave0:ip=10.0.0.1,port=6379,state=wait_bgsave\r\n";
+        assertThat(copyingFor(1000, served)).contains("still copying");
+        assertThat(copyingFor(400, served)).as("another one is served").contains("has no link to", "after");
+        assertThat(copyingFor(1000, "role:master\r\n")).contains("has no link to", "after");
+    }
+
+    /**
+     * Returns what is said after 200 seconds.
+     *
+     * @param millis of each second in which the replica says that it copies
+     */
+    private String copyingFor(int millis, String master) {
+        RunningStep step = start(
+                context(
+                        command -> {
+                            boolean copies = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime()) % 1000 < millis;
+                            return CompletableFuture.completedStage(NodeReply.Text.of(
+                                    "role:slave\r\nmaster_sync_in_progress:" + (copies ? 1 : 0) + "\r\n"));
+                        },
+                        master),
+                new PlanStep.AwaitReplica(AWAY, OTHER));
+        clock.pass(200);
+        return step.awaited().or(step::failure).map(Reason::text).orElse("");
+    }
+
+    @Test
+    void aNodeThatDiesWhileItsKeysAreListedIsNamed() {
+        StepContext context = context(
+                command -> CompletableFuture.completedStage(
+                        switch (command.words()) {
+                            case "CLUSTER NODES" -> NodeReply.Text.of(NODES.replace(" master", " myself,master"));
+                            case "CLUSTER SETSLOT" -> NodeReply.Text.of("OK");
+                            default -> new NodeReply.Unreachable("connection refused", TroubleKind.LOST);
+                        }),
+                "");
+        RunningStep step = start(context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
+        assertThat(step.failure()).hasValueSatisfying(why -> {
+            assertThat(why.what()).isEqualTo(PlanObstacle.LISTS_NO_KEYS);
+            assertThat(why.text()).endsWith(": connection refused").doesNotContain("10.0.0.1");
+        });
+    }
+
+    private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
+            implements ClusterGateway {
+        @Override
+        public ConnectionMode mode() {
+            return ConnectionMode.OPERATE;
+        }
+
+        @Override
+        public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+            return node.host().equals("10.0.0.1")
+                    ? away.apply(command)
+                    : CompletableFuture.completedStage(NodeReply.Text.of(other));
+        }
+
+        @Override
+        public void close() {
+            // nothing is open
+        }
+    }
+
+    private static final class Clock implements StepTime {
+        private record Alarm(long nanos, Runnable task) implements Comparable<Alarm> {
+            @Override
+            public int compareTo(Alarm other) {
+                return Long.compare(nanos, other.nanos);
+            }
+        }
+
+        private final PriorityQueue<Alarm> alarms = new PriorityQueue<>();
+        private long now;
+
+        void pass(int seconds) {
+            long end = now + TimeUnit.SECONDS.toNanos(seconds);
+            while (!alarms.isEmpty() && alarms.element().nanos() <= end) {
+                now = alarms.element().nanos();
+                alarms.remove().task().run();
+            }
+            now = end;
+        }
+
+        @Override
+        public long nanoTime() {
+            return now;
+        }
+
+        @Override
+        public void after(long nanos, Runnable task) {
+            alarms.add(new Alarm(now + nanos, task));
+        }
+
+        @Override
+        public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
+            after(TimeUnit.MILLISECONDS.toNanos(millis), () -> answer.complete(otherwise));
+            return answer;
+        }
+
+        @Override
+        public Runnable next(BlockingQueue<Runnable> inbox) {
+            throw new IllegalStateException("no runner asks");
+        }
+    }
+}

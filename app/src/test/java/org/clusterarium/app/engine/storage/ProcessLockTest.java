@@ -1,0 +1,51 @@
+package org.clusterarium.app.engine.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessLockTest {
+    @TempDir
+    Path folder;
+
+    /** The other process. */
+    public static void main(String[] arguments) throws IOException {
+        System.out.print(ProcessLock.holder(Path.of(arguments[0])).orElse("free"));
+    }
+
+    private static String seenByAnotherProcess(Path journal) throws IOException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        "target/classes" + File.pathSeparator + "target/test-classes",
+                        ProcessLockTest.class.getName(),
+                        journal.toString())
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void whoeverReadsTheJournalLeavesItLocked() throws IOException {
+        Path journal = Files.writeString(folder.resolve("1.journal"), "a line\n");
+        assertThat(JournalFile.isInUse(journal)).isFalse();
+        try (JournalFile mine = JournalFile.reopen(journal)) {
+            assertThat(Files.readString(mine.path())).isEqualTo("a line\n");
+            assertThat(JournalFile.isInUse(journal)).isTrue();
+            assertThatThrownBy(() -> JournalFile.reopen(journal))
+                    .hasMessageContaining("is being carried out by this program");
+            assertThat(seenByAnotherProcess(journal))
+                    .startsWith("process " + ProcessHandle.current().pid() + " of user ");
+        }
+        assertThat(JournalFile.isInUse(journal)).isFalse();
+        assertThat(seenByAnotherProcess(journal)).isEqualTo("free");
+    }
+}

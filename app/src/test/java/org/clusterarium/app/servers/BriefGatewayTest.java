@@ -1,9 +1,0 @@
-package org.clusterarium.app.servers;
-
-/** Without lettuce everything is as with it. */
-class BriefGatewayTest extends ServerGatewayTest {
-    @Override
-    ServerGateway gateway(GatewayOptions options) {
-        return ServerGateway.forCommandLine(options);
-    }
-}
