@@ -54,11 +54,10 @@ public final class LearningScenes {
 
     private static void give(WindowViewModel window, VirtualLab lab) {
         Deployment shown = window.moment().deployment().get().orElse(lab);
-        window.labs().set(Optional.of(new GivenLab()));
+        window.labs().set(Optional.of(new GivenLab(window, shown)));
         window.moment().deployment().set(Optional.empty());
         window.lesson()
                 .open(LessonCatalog.lesson("a-host-dies", window.language().get()));
-        window.watch(shown);
         window.lesson().turn(1);
         window.lesson().current().blocks().stream()
                 .filter(Lesson.Question.class::isInstance)
@@ -67,10 +66,10 @@ public final class LearningScenes {
     }
 
     /** The lab is there already. */
-    private static final class GivenLab implements Labs {
+    private record GivenLab(WindowViewModel window, Deployment played) implements Labs {
         @Override
         public void start(NewLab wanted) {
-            // it was played up to the moment of the picture
+            window.watch(played);
         }
 
         @Override
