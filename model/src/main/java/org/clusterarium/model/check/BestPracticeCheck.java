@@ -28,16 +28,16 @@ public final class BestPracticeCheck {
                     .max(Comparator.comparing(master -> master.slots().size()))
                     .filter(master -> master.slots().size() > share * UNEVEN)
                     .ifPresent(master -> findings.add(
-                            new Finding.SlotsUneven(master.id(), master.slots().size(), share)));
+                            new PlacementFinding.SlotsUneven(master.id(), master.slots().size(), share)));
         }
         // where Sentinels watch, they are told of it by a check of their own
         List<NodeId> forgetful = having(observation, ConfigurationCheck::keepsNothing);
         if (merged.has(Capability.BUS) && !forgetful.isEmpty()) {
-            findings.add(new Finding.NothingSaved(forgetful));
+            findings.add(new ConfigurationFinding.NothingSaved(forgetful));
         }
         List<NodeId> unlimited = having(observation, settings -> "0".equals(settings.get("maxmemory")));
         if (!unlimited.isEmpty()) {
-            findings.add(new Finding.NoMemoryLimit(unlimited));
+            findings.add(new ConfigurationFinding.NoMemoryLimit(unlimited));
         }
         return findings;
     }

@@ -115,7 +115,7 @@ public final class ConfigurationCheck {
             }
         });
         return byVersion.size() > 1
-                ? Optional.of(new Finding.ConfigurationDiffers(VERSION, byVersion))
+                ? Optional.of(new ConfigurationFinding.ConfigurationDiffers(VERSION, byVersion))
                 : Optional.empty();
     }
 
@@ -134,7 +134,7 @@ public final class ConfigurationCheck {
             });
             boolean counts = !(isCluster && parameter.equals(OUTSIDE_CLUSTERS));
             if (counts && byValue.size() > 1) {
-                findings.add(new Finding.ConfigurationDiffers(parameter, byValue));
+                findings.add(new ConfigurationFinding.ConfigurationDiffers(parameter, byValue));
             }
         }
         if (isCluster) {
@@ -153,6 +153,6 @@ public final class ConfigurationCheck {
         });
         return tooShort.values().stream()
                 .min(Long::compare)
-                .map(millis -> new ServerFinding.NodeTimeoutShort(List.copyOf(tooShort.keySet()), millis));
+                .map(millis -> new ConfigurationFinding.NodeTimeoutShort(List.copyOf(tooShort.keySet()), millis));
     }
 }

@@ -56,7 +56,7 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
                 .min(Comparator.naturalOrder())
                 .orElse(HealthState.HEALTHY);
         boolean isWorkedOn = findings.stream()
-                .anyMatch(finding -> finding instanceof Finding.OperationUnfinished open && open.isUnderWay());
+                .anyMatch(finding -> finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         boolean isExpected = worst == HealthState.AT_RISK && (circumstances.inMaintenance() || isWorkedOn);
         return new Health(
                 isExpected ? HealthState.MAINTENANCE : worst,

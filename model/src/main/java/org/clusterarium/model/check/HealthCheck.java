@@ -39,7 +39,7 @@ public final class HealthCheck {
         List<Finding> ofSentinels = SentinelCheck.check(sentinels, servers);
         if (ofSentinels.stream().anyMatch(SentinelFinding.MasterDown.class::isInstance)) {
             // it says what the Sentinels will do about it
-            findings.removeIf(Finding.NoMaster.class::isInstance);
+            findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
         }
         findings.addAll(ofSentinels);
         return ofSentinels.isEmpty()
@@ -67,7 +67,7 @@ public final class HealthCheck {
         List<NodeId> masters = merged.masters().stream().map(ClusterNode::id).toList();
         if (!merged.has(Capability.SHARDS) && masters.size() > 1) {
             List<NodeId> split = ReplicationCheck.split(masters, observation.facts());
-            findings.add(split.isEmpty() ? new Finding.SeveralMasters(masters) : new Finding.SplitMasters(split));
+            findings.add(split.isEmpty() ? new ReplicationFinding.SeveralMasters(masters) : new ReplicationFinding.SplitMasters(split));
         }
         findings.addAll(ReplicationCheck.check(observation, merged));
         findings.addAll(ReplicationCheck.successors(observation, merged));
@@ -85,7 +85,7 @@ public final class HealthCheck {
             List<Finding> findings, ClusterObservation observation, ClusterTopology merged) {
         List<Finding> silent = MembershipCheck.silentMasters(observation, merged);
         Set<NodeId> masters = silent.stream()
-                .map(finding -> ((ServerFinding.MasterSilent) finding).master())
+                .map(finding -> ((MembershipFinding.MasterSilent) finding).master())
                 .collect(Collectors.toSet());
         return Stream.concat(
                         silent.stream(),
@@ -106,19 +106,19 @@ public final class HealthCheck {
                 .map(Map.Entry::getKey)
                 .filter(node -> !idle.contains(node))
                 .toList();
-        return down.isEmpty() ? List.of() : List.of(new Finding.ClusterDown(down));
+        return down.isEmpty() ? List.of() : List.of(new SlotFinding.ClusterDown(down));
     }
 
     /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. Sentinels with one id miscount each other. */
     static boolean isExplained(Finding finding, List<Finding> all) {
         return switch (finding) {
             case SentinelFinding.Refuses f ->
-                all.contains(new Finding.DiskRefused(f.server(), true))
-                        || all.contains(new Finding.DiskRefused(f.server(), false));
-            case SentinelFinding.OutOfReach f -> all.contains(new Finding.ClientsPaused(f.server()));
+                all.contains(new ServiceFinding.DiskRefused(f.server(), true))
+                        || all.contains(new ServiceFinding.DiskRefused(f.server(), false));
+            case SentinelFinding.OutOfReach f -> all.contains(new ServiceFinding.ClientsPaused(f.server()));
             case SentinelFinding.QuorumTooHigh _, SentinelFinding.Few _ ->
                 all.stream().anyMatch(SentinelFinding.IdTwice.class::isInstance);
-            case Finding.MasterWithoutReplica f -> all.contains(new SentinelFinding.MasterUnwatched(f.master()));
+            case PlacementFinding.MasterWithoutReplica f -> all.contains(new SentinelFinding.MasterUnwatched(f.master()));
             default -> false;
         };
     }
@@ -137,7 +137,7 @@ public final class HealthCheck {
                 .filter(master -> servers.facts().containsKey(master)
                         && !servers.settingsOf(master).isEmpty()
                         && !merged.replicasOf(master).isEmpty())
-                .<Finding>map(ServerFinding.NoAutomaticFailover::new)
+                .<Finding>map(ReplicationFinding.NoAutomaticFailover::new)
                 .toList();
     }
 }

@@ -53,11 +53,11 @@ public final class MembershipCheck {
             List<NodeId> failed = failedFor.getOrDefault(node.id(), List.of());
             List<NodeId> suspected = suspectedBy.getOrDefault(node.id(), List.of());
             if (!failed.isEmpty()) {
-                findings.add(new Finding.NodeFailed(node.id(), failed));
+                findings.add(new MembershipFinding.NodeFailed(node.id(), failed));
             } else if (!suspected.isEmpty()) {
-                findings.add(new Finding.NodeSuspected(node.id(), suspected));
+                findings.add(new MembershipFinding.NodeSuspected(node.id(), suspected));
             } else if (views.size() > 1 && !observers.contains(node.id())) {
-                findings.add(new Finding.NotAsked(node.id()));
+                findings.add(new MembershipFinding.NotAsked(node.id()));
             }
         }
     }
@@ -84,7 +84,7 @@ public final class MembershipCheck {
                 .map(ClusterNode::id)
                 .toList();
         if (voters.size() - lost.size() < voters.size() / 2 + 1 && !lost.isEmpty()) {
-            findings.add(new Finding.NoMajority(lost, voters.size()));
+            findings.add(new MembershipFinding.NoMajority(lost, voters.size()));
         }
     }
 
@@ -104,12 +104,12 @@ public final class MembershipCheck {
         }
         new TreeMap<>(knownBy).forEach((node, knowing) -> {
             if (merged.node(node).filter(known -> known.has(NodeFlag.NOADDR)).isPresent()) {
-                findings.add(new Finding.Ghost(node, knowing));
+                findings.add(new MembershipFinding.Ghost(node, knowing));
                 return;
             }
             List<NodeId> losing = lostBy.getOrDefault(node, List.of());
             if (!losing.isEmpty()) {
-                findings.add(new Finding.AddressLost(
+                findings.add(new MembershipFinding.AddressLost(
                         node,
                         losing,
                         merged.node(node).filter(merged::isServing).isPresent()));
@@ -119,7 +119,7 @@ public final class MembershipCheck {
                         .map(NodeView::observer)
                         .filter(observer -> !knowing.contains(observer))
                         .toList();
-                findings.add(new Finding.NotKnownToAll(node, knowing, unknownTo));
+                findings.add(new MembershipFinding.NotKnownToAll(node, knowing, unknownTo));
             }
         });
     }
@@ -154,11 +154,11 @@ public final class MembershipCheck {
             }
         }
         addresses.forEach((where, address) ->
-                findings.add(new Finding.InHandshake(address, seenBy.getOrDefault(where, List.of()))));
+                findings.add(new MembershipFinding.InHandshake(address, seenBy.getOrDefault(where, List.of()))));
     }
 
     /** Nodes that answer and have all their own links, while most others cannot connect to the address that they announce. */
-    public static List<ServerFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
+    public static List<MembershipFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
         Map<NodeId, List<ClusterNode>> unlinked = new TreeMap<>();
         Set<NodeId> linking = new TreeSet<>();
         for (NodeView view : views) {
@@ -178,7 +178,7 @@ public final class MembershipCheck {
         return unlinked.entrySet().stream()
                 .filter(node ->
                         linking.contains(node.getKey()) && 2 * node.getValue().size() > views.size() - 1)
-                .map(node -> new ServerFinding.BusPortClosed(
+                .map(node -> new MembershipFinding.BusPortClosed(
                         node.getKey(), node.getValue().get(0).address().busPort()))
                 .toList();
     }
@@ -191,7 +191,7 @@ public final class MembershipCheck {
     }
 
     private void checkLinks() {
-        List<ServerFinding.BusPortClosed> closed = closedBusPorts(views, merged);
+        List<MembershipFinding.BusPortClosed> closed = closedBusPorts(views, merged);
         findings.addAll(closed);
         for (NodeView view : views) {
             List<NodeId> down = unlinked(view).stream()
@@ -200,7 +200,7 @@ public final class MembershipCheck {
                             closed.stream().noneMatch(port -> port.node().equals(node)))
                     .toList();
             if (!down.isEmpty()) {
-                findings.add(new Finding.LinkDown(view.observer(), down));
+                findings.add(new MembershipFinding.LinkDown(view.observer(), down));
             }
         }
     }
@@ -219,7 +219,7 @@ public final class MembershipCheck {
                     .map(NodeView::observer)
                     .toList();
             if (!ignorant.isEmpty()) {
-                findings.add(new Finding.NoRedirects(node.id(), ignorant));
+                findings.add(new MembershipFinding.NoRedirects(node.id(), ignorant));
             }
         }
     }
@@ -241,11 +241,11 @@ public final class MembershipCheck {
                 .map(ClusterNode::id)
                 .toList();
         if (!nameless.isEmpty()) {
-            findings.add(new ServerFinding.HostnamesMissing(nameless));
+            findings.add(new MembershipFinding.HostnamesMissing(nameless));
         }
         nodes.forEach((address, sharing) -> {
             if (sharing.size() > 1) {
-                findings.add(new Finding.AddressShared(address, sharing));
+                findings.add(new MembershipFinding.AddressShared(address, sharing));
             }
         });
         return findings;
@@ -296,7 +296,7 @@ public final class MembershipCheck {
                                 || master.isUsable() && !silent.containsKey(master.id()))
                 .hasMajority();
         List<Finding> findings = new ArrayList<>();
-        silent.forEach((master, replicas) -> findings.add(new ServerFinding.MasterSilent(
+        silent.forEach((master, replicas) -> findings.add(new MembershipFinding.MasterSilent(
                 master,
                 canElect ? replicas : List.of(),
                 silence(replicas, observation),
@@ -332,12 +332,12 @@ public final class MembershipCheck {
     /** Whether a finding only repeats what is told of masters that have just died. */
     static boolean isExplained(Finding finding, Set<NodeId> silent) {
         return switch (finding) {
-            case Finding.NotAsked f -> silent.contains(f.node());
-            case Finding.NodeSuspected f -> silent.contains(f.node());
-            case Finding.ReplicaLinkDown f -> silent.contains(f.master());
-            case Finding.ReplicaCopies f -> silent.contains(f.master());
-            case Finding.MasterWithoutReplica f -> silent.contains(f.master());
-            case Finding.LinkDown f -> silent.containsAll(f.to());
+            case MembershipFinding.NotAsked f -> silent.contains(f.node());
+            case MembershipFinding.NodeSuspected f -> silent.contains(f.node());
+            case ReplicationFinding.ReplicaLinkDown f -> silent.contains(f.master());
+            case ReplicationFinding.ReplicaCopies f -> silent.contains(f.master());
+            case PlacementFinding.MasterWithoutReplica f -> silent.contains(f.master());
+            case MembershipFinding.LinkDown f -> silent.containsAll(f.to());
             default -> false;
         };
     }

@@ -41,8 +41,8 @@ public final class PlacementCheck {
                 .anyMatch(master -> !topology.replicasOf(master.id()).isEmpty());
         if (isReplicated && voters.size() < FEWEST) {
             findings = Stream.concat(
-                            findings.stream().filter(finding -> !(finding instanceof Finding.MajorityOnOneHost)),
-                            Stream.of(new ServerFinding.FewMasters(voters.size())))
+                            findings.stream().filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost)),
+                            Stream.of(new PlacementFinding.FewMasters(voters.size())))
                     .toList();
         }
         Set<String> hosts = topology.nodes().stream()
@@ -54,9 +54,9 @@ public final class PlacementCheck {
         }
         return Stream.concat(
                         findings.stream()
-                                .filter(finding -> !(finding instanceof Finding.ReplicasOnHostOfMaster
-                                        || finding instanceof Finding.MajorityOnOneHost)),
-                        hosts.stream().map(Finding.OneHost::new))
+                                .filter(finding -> !(finding instanceof PlacementFinding.ReplicasOnHostOfMaster
+                                        || finding instanceof PlacementFinding.MajorityOnOneHost)),
+                        hosts.stream().map(PlacementFinding.OneHost::new))
                 .toList();
     }
 
@@ -83,7 +83,7 @@ public final class PlacementCheck {
             node.masterId().ifPresent(master -> {
                 ClusterNode followed = nodes.get(master);
                 if (followed == null || topology.has(Capability.BUS) && !followed.isMaster()) {
-                    findings.add(new Finding.ReplicaOfNoMaster(node.id(), master));
+                    findings.add(new PlacementFinding.ReplicaOfNoMaster(node.id(), master));
                 }
             });
         }
@@ -99,12 +99,12 @@ public final class PlacementCheck {
                     .filter(replica -> hostOf.apply(replica).equals(host))
                     .toList();
             if (replicas.isEmpty()) {
-                findings.add(new Finding.MasterWithoutReplica(master.id()));
+                findings.add(new PlacementFinding.MasterWithoutReplica(master.id()));
             } else if (beside.size() == replicas.size()) {
-                findings.add(new Finding.ReplicasOnHostOfMaster(master.id(), host));
+                findings.add(new PlacementFinding.ReplicasOnHostOfMaster(master.id(), host));
             } else {
                 beside.forEach(
-                        replica -> findings.add(new Finding.ReplicaBesideMaster(master.id(), replica.id(), host)));
+                        replica -> findings.add(new PlacementFinding.ReplicaBesideMaster(master.id(), replica.id(), host)));
             }
             checkSiblings(master, replicas, host);
         }
@@ -128,7 +128,7 @@ public final class PlacementCheck {
         }
         byHost.forEach((host, siblings) -> {
             if (siblings.size() > 1 && !host.equals(hostOfMaster)) {
-                findings.add(new Finding.ReplicasShareHost(master.id(), host, siblings));
+                findings.add(new PlacementFinding.ReplicasShareHost(master.id(), host, siblings));
             }
         });
     }
@@ -140,7 +140,7 @@ public final class PlacementCheck {
         int needed = masters.size() / 2 + 1;
         byHost.forEach((host, count) -> {
             if (masters.size() - count < needed) {
-                findings.add(new Finding.MajorityOnOneHost(host, count, masters.size()));
+                findings.add(new PlacementFinding.MajorityOnOneHost(host, count, masters.size()));
             }
         });
     }

@@ -33,8 +33,8 @@ public final class Progress {
     public static List<Finding> judge(List<Finding> findings, ClusterObservation earlier, ClusterObservation now) {
         return findings.stream()
                 .map(finding -> switch (finding) {
-                    case Finding.ReplicaCopies f -> judge(f, f.replica(), f.master(), earlier, now);
-                    case Finding.ReplicaLinkDown f -> judge(f, f.replica(), f.master(), earlier, now);
+                    case ReplicationFinding.ReplicaCopies f -> judge(f, f.replica(), f.master(), earlier, now);
+                    case ReplicationFinding.ReplicaLinkDown f -> judge(f, f.replica(), f.master(), earlier, now);
                     default -> finding;
                 })
                 .toList();
@@ -48,7 +48,7 @@ public final class Progress {
         // the first copy of a new replica may just have begun
         int usual = copied ? 0 : 1;
         return before.started() > 0 && after.started() - before.started() > usual
-                ? ServerFinding.CopyRepeats.of(replica, master, now)
+                ? ReplicationFinding.CopyRepeats.of(replica, master, now)
                 : finding;
     }
 
@@ -60,14 +60,14 @@ public final class Progress {
 
     private static boolean isAboutTheSame(Finding one, Finding other) {
         return switch (one) {
-            case Finding.ReplicaCopies f ->
-                other instanceof Finding.ReplicaCopies g && f.replica().equals(g.replica());
-            case Finding.ReplicaLags f ->
-                other instanceof Finding.ReplicaLags g && f.replica().equals(g.replica());
-            case Finding.NodeSuspected f ->
-                other instanceof Finding.NodeSuspected g && f.node().equals(g.node());
-            case Finding.SlotsDisputed f ->
-                other instanceof Finding.SlotsDisputed g && f.owners().equals(g.owners());
+            case ReplicationFinding.ReplicaCopies f ->
+                other instanceof ReplicationFinding.ReplicaCopies g && f.replica().equals(g.replica());
+            case ReplicationFinding.ReplicaLags f ->
+                other instanceof ReplicationFinding.ReplicaLags g && f.replica().equals(g.replica());
+            case MembershipFinding.NodeSuspected f ->
+                other instanceof MembershipFinding.NodeSuspected g && f.node().equals(g.node());
+            case SlotFinding.SlotsDisputed f ->
+                other instanceof SlotFinding.SlotsDisputed g && f.owners().equals(g.owners());
             default -> true;
         };
     }
@@ -75,15 +75,15 @@ public final class Progress {
     /** How much is left until all is well, in any unit; empty for kinds of which that cannot be told. */
     private static OptionalLong left(Finding finding) {
         return switch (finding) {
-            case Finding.ReplicaCopies f -> OptionalLong.of(-f.receivedBytes());
-            case Finding.ReplicaLags f -> OptionalLong.of(f.bytes());
-            case Finding.NodeSuspected f -> OptionalLong.of(f.seenBy().size());
-            case Finding.SlotsDisputed f -> OptionalLong.of(f.slots().size());
-            case Finding.ViewsDisagree f ->
+            case ReplicationFinding.ReplicaCopies f -> OptionalLong.of(-f.receivedBytes());
+            case ReplicationFinding.ReplicaLags f -> OptionalLong.of(f.bytes());
+            case MembershipFinding.NodeSuspected f -> OptionalLong.of(f.seenBy().size());
+            case SlotFinding.SlotsDisputed f -> OptionalLong.of(f.slots().size());
+            case SlotFinding.ViewsDisagree f ->
                 OptionalLong.of(
                         f.groups().stream().skip(1).mapToLong(List::size).sum());
-            case Finding.EpochCollision f -> OptionalLong.of(f.masters().size());
-            case Finding.EpochsDiffer f -> OptionalLong.of(f.behind().size());
+            case SlotFinding.EpochCollision f -> OptionalLong.of(f.masters().size());
+            case SlotFinding.EpochsDiffer f -> OptionalLong.of(f.behind().size());
             default -> OptionalLong.empty();
         };
     }

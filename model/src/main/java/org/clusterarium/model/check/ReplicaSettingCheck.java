@@ -51,7 +51,7 @@ public final class ReplicaSettingCheck {
                             && ReplicaLogin.isRefused(observation.settingsOf(node), observation.settingsOf(other)))
                     .toList();
             if (!refusing.isEmpty()) {
-                findings.add(new ServerFinding.ReplicaLoginRefused(node, refusing));
+                findings.add(new ReplicationFinding.ReplicaLoginRefused(node, refusing));
             }
         }
     }
@@ -64,7 +64,7 @@ public final class ReplicaSettingCheck {
         boolean willFill = limit > 0 && !facts.isNearlyFull() && facts.bytesWithFullBacklog() >= limit;
         if ((willFill || NodeInfo.isNearlyFull(backlog, limit))
                 && !facts.obstacles().contains(WriteObstacle.MEMORY)) {
-            findings.add(new ServerFinding.BacklogFillsMemory(node, backlog, limit));
+            findings.add(new ReplicationFinding.BacklogFillsMemory(node, backlog, limit));
         }
     }
 
@@ -80,7 +80,7 @@ public final class ReplicaSettingCheck {
             checkBuffer(replica, QUERY_LIMIT, bytes(replica, QUERY_LIMIT), master);
             long limit = bytes(replica, BULK_LIMIT);
             if (limit > 0 && limit < bytes(master, BULK_LIMIT)) {
-                findings.add(new ServerFinding.ReplicaDropsWrites(replica, master, limit));
+                findings.add(new ReplicationFinding.ReplicaDropsWrites(replica, master, limit));
             }
         }
     }
@@ -88,7 +88,7 @@ public final class ReplicaSettingCheck {
     private void checkBuffer(NodeId node, String option, long limit, NodeId master) {
         long backlog = bytes(master, BACKLOG);
         if (limit > 0 && limit < backlog) {
-            findings.add(new ServerFinding.BufferBelowBacklog(node, option, limit, backlog));
+            findings.add(new ReplicationFinding.BufferBelowBacklog(node, option, limit, backlog));
         }
     }
 

@@ -42,14 +42,14 @@ public final class ReplicationCheck {
             NodeFacts known = facts.getOrDefault(master, NodeFacts.UNKNOWN);
             boolean isTooOld = !RdbVersions.canCopy(own.version(), known.version());
             if (isTooOld) {
-                findings.add(new ServerFinding.ReplicaTooOld(
+                findings.add(new ReplicationFinding.ReplicaTooOld(
                         replica.id(),
                         ReportedVersion.words(own.version()),
                         master,
                         ReportedVersion.words(known.version())));
             }
             if (own.isTooSmallFor(known)) {
-                findings.add(new ServerFinding.ReplicaTooSmall(
+                findings.add(new ReplicationFinding.ReplicaTooSmall(
                         replica.id(), master, own.maxMemoryBytes(), known.usedMemoryBytes()));
             }
             if (!own.masterLinkUp()) {
@@ -59,13 +59,13 @@ public final class ReplicationCheck {
                 }
             } else if (masters != null
                     && masters.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
-                findings.add(new Finding.ReplicaLags(
+                findings.add(new ReplicationFinding.ReplicaLags(
                         replica.id(), master, masters.replicationOffset() - own.replicationOffset()));
             }
             if (own.refusedWrites() > 0 && !isOfItsOwnFile(own, masters)) {
-                findings.add(new Finding.ReplicaRefusesWrites(replica.id(), master, own.refusedWrites()));
+                findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, own.refusedWrites()));
             } else if (own.lacksKeysOf(known)) {
-                findings.add(new ServerFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
+                findings.add(new ReplicationFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
             }
         }
         return findings;
@@ -74,15 +74,15 @@ public final class ReplicationCheck {
     /** A master that has begun more copies than its replicas need, and has little room for what clients write meanwhile, will most likely begin again. */
     private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
         NodeFacts masters = observation.factsOf(master);
-        ServerFinding.CopyRepeats repeats = ServerFinding.CopyRepeats.of(replica, master, observation);
+        ReplicationFinding.CopyRepeats repeats = ReplicationFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
         if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_COPIES) {
             return repeats;
         }
         long received = observation.factsOf(replica).copies().receivedBytes();
         return isCopying
-                ? new Finding.ReplicaCopies(replica, master, repeats.copies(), received)
-                : new Finding.ReplicaLinkDown(replica, master);
+                ? new ReplicationFinding.ReplicaCopies(replica, master, repeats.copies(), received)
+                : new ReplicationFinding.ReplicaLinkDown(replica, master);
     }
 
     /**
@@ -128,7 +128,7 @@ public final class ReplicationCheck {
                     .filter(replica -> !replica.has(NodeFlag.FAIL))
                     .count();
             if (followers + outsiders.size() <= own.replicas().size()) {
-                outsiders.forEach(outsider -> findings.add(new Finding.OutsiderCopies(master, outsider)));
+                outsiders.forEach(outsider -> findings.add(new ReplicationFinding.OutsiderCopies(master, outsider)));
             }
         });
         return findings;
@@ -140,14 +140,14 @@ public final class ReplicationCheck {
         for (ClusterNode master : merged.owners()) {
             for (ClusterNode replica : merged.replicasOf(master.id())) {
                 if (isEmptied(replica.id(), master, observation)) {
-                    findings.add(new ServerFinding.ReplicaEmptied(replica.id(), master.id()));
+                    findings.add(new ReplicationFinding.ReplicaEmptied(replica.id(), master.id()));
                 } else if (master.has(NodeFlag.FAIL)) {
                     long newest =
                             epochs(master.id(), observation, any -> true).max().orElse(0);
                     epochs(master.id(), observation, replica.id()::equals)
                             .filter(epoch -> epoch < newest)
                             .forEach(epoch -> findings.add(
-                                    new ServerFinding.ReplicaEpochOld(replica.id(), master.id(), epoch, newest)));
+                                    new SlotFinding.ReplicaEpochOld(replica.id(), master.id(), epoch, newest)));
                 }
             }
         }
@@ -198,12 +198,12 @@ public final class ReplicationCheck {
                 int wanted = WriteCheck.wantedReplicas(own);
                 // if the master asks for as many, the finding is about the master
                 if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
-                    findings.add(new ServerFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
+                    findings.add(new ReplicationFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
                 }
                 List<String> missing = missingUsers(masters, own);
                 if (!missing.isEmpty()) {
                     findings.add(
-                            new ServerFinding.ReplicaLacksUsers(replica.id(), master.id(), String.join(", ", missing)));
+                            new ReplicationFinding.ReplicaLacksUsers(replica.id(), master.id(), String.join(", ", missing)));
                 }
             }
         }

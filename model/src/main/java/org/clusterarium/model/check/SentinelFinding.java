@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 
 /** Something about the Sentinels of a deployment that is not as it should be. Masters are named as the Sentinels name them. */
-public sealed interface SentinelFinding extends Finding.OfSentinels {
+public sealed interface SentinelFinding extends Finding {
     /**
      * The master does not answer: clients cannot write until a replica has taken over.
      *

@@ -46,7 +46,7 @@ public final class SlotCheck {
     private void checkCoverage() {
         SlotSet holes = SlotSet.ALL.minus(merged.assignedSlots());
         if (!holes.isEmpty()) {
-            findings.add(new Finding.SlotsWithoutOwner(holes));
+            findings.add(new SlotFinding.SlotsWithoutOwner(holes));
         }
         for (ClusterNode node : merged.nodes()) {
             if (node.slots().isEmpty()) {
@@ -55,10 +55,10 @@ public final class SlotCheck {
             if (node.has(NodeFlag.FAIL)) {
                 SlotSet unserved = unserved(node);
                 if (!unserved.isEmpty()) {
-                    findings.add(new Finding.SlotsOfFailedOwner(node.id(), unserved));
+                    findings.add(new SlotFinding.SlotsOfFailedOwner(node.id(), unserved));
                 }
             } else if (node.has(NodeFlag.NOADDR)) {
-                findings.add(new Finding.SlotsOfLostOwner(node.id(), node.slots()));
+                findings.add(new SlotFinding.SlotsOfLostOwner(node.id(), node.slots()));
             }
         }
     }
@@ -73,7 +73,7 @@ public final class SlotCheck {
     private void checkClaims() {
         SlotOwners claims = new SlotOwners();
         views.forEach(view -> view.topology().node(view.observer()).ifPresent(claims::add));
-        claims.shared().forEach((owners, slots) -> findings.add(new Finding.SlotsClaimedTwice(owners, slots)));
+        claims.shared().forEach((owners, slots) -> findings.add(new SlotFinding.SlotsClaimedTwice(owners, slots)));
     }
 
     /** Owners by the opinion of any node; where they claim the slot themselves, another finding says so. */
@@ -82,14 +82,14 @@ public final class SlotCheck {
         views.forEach(view -> view.topology().nodes().forEach(owners::add));
         SlotSet claimedTwice = SlotSet.EMPTY;
         for (Finding finding : findings) {
-            if (finding instanceof Finding.SlotsClaimedTwice claims) {
+            if (finding instanceof SlotFinding.SlotsClaimedTwice claims) {
                 claimedTwice = claimedTwice.plus(claims.slots());
             }
         }
         for (var entry : owners.shared().entrySet()) {
             SlotSet disputed = entry.getValue().minus(claimedTwice);
             if (!disputed.isEmpty()) {
-                findings.add(new Finding.SlotsDisputed(entry.getKey(), disputed));
+                findings.add(new SlotFinding.SlotsDisputed(entry.getKey(), disputed));
             }
         }
     }
@@ -108,7 +108,7 @@ public final class SlotCheck {
         if (groups.size() > 1) {
             List<List<NodeId>> bySize = new ArrayList<>(groups.values());
             bySize.sort(Comparator.comparing((List<NodeId> group) -> -group.size()));
-            findings.add(new Finding.ViewsDisagree(bySize));
+            findings.add(new SlotFinding.ViewsDisagree(bySize));
         }
     }
 
@@ -125,8 +125,8 @@ public final class SlotCheck {
                     .ifPresent(self -> self.openSlots()
                             .forEach(slot -> findings.add(
                                     self.isReplica()
-                                            ? new Finding.SlotOpenOnReplica(self.id(), slot)
-                                            : new Finding.SlotOpen(self.id(), slot))));
+                                            ? new SlotFinding.SlotOpenOnReplica(self.id(), slot)
+                                            : new SlotFinding.SlotOpen(self.id(), slot))));
         }
     }
 
@@ -177,7 +177,7 @@ public final class SlotCheck {
         }
         byEpoch.forEach((epoch, masters) -> {
             if (masters.size() > 1) {
-                findings.add(new Finding.EpochCollision(epoch, masters));
+                findings.add(new SlotFinding.EpochCollision(epoch, masters));
             }
         });
         Map<NodeId, Long> epochs = observation.currentEpochs();
@@ -188,7 +188,7 @@ public final class SlotCheck {
                     .filter(entry -> entry.getValue() < highest)
                     .map(Map.Entry::getKey)
                     .toList();
-            findings.add(new Finding.EpochsDiffer(lowest, highest, behind));
+            findings.add(new SlotFinding.EpochsDiffer(lowest, highest, behind));
         }
         return findings;
     }

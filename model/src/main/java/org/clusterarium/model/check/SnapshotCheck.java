@@ -40,7 +40,7 @@ public final class SnapshotCheck {
         check.checkSilent();
         if (check.topology.has(Capability.SLOTS)) {
             check.checkRefused();
-            check.findings.removeIf(finding -> finding instanceof Finding.SlotsClaimedTwice twice
+            check.findings.removeIf(finding -> finding instanceof SlotFinding.SlotsClaimedTwice twice
                     && RivalOwners.isHandover(now, twice.owners(), twice.slots()));
         } else {
             check.checkMasters();
@@ -58,8 +58,8 @@ public final class SnapshotCheck {
         Set<NodeId> told = new HashSet<>();
         for (Finding finding : findings) {
             switch (finding) {
-                case Finding.NodeFailed f -> told.add(f.node());
-                case Finding.NodeSuspected f -> told.add(f.node());
+                case MembershipFinding.NodeFailed f -> told.add(f.node());
+                case MembershipFinding.NodeSuspected f -> told.add(f.node());
                 default -> {}
             }
         }
@@ -70,13 +70,13 @@ public final class SnapshotCheck {
             List<NodeId> witnesses = witnesses(node);
             boolean isDown = hasEnded(node) || !witnesses.isEmpty();
             if (isDown && !told.contains(node.id())) {
-                findings.remove(new Finding.NotAsked(node.id()));
-                findings.add(new Finding.NodeFailed(node.id(), witnesses));
+                findings.remove(new MembershipFinding.NotAsked(node.id()));
+                findings.add(new MembershipFinding.NodeFailed(node.id(), witnesses));
             } else if (!told.contains(node.id())) {
-                findings.add(new Finding.NotAsked(node.id()));
+                findings.add(new MembershipFinding.NotAsked(node.id()));
             }
             if ((isDown || told.contains(node.id())) && !node.slots().isEmpty()) {
-                findings.add(new Finding.SlotsOfFailedOwner(node.id(), node.slots()));
+                findings.add(new SlotFinding.SlotsOfFailedOwner(node.id(), node.slots()));
             }
         }
     }
@@ -123,8 +123,8 @@ public final class SnapshotCheck {
                         && !master.slots().minus(covered).isEmpty())
                 .map(ClusterNode::id)
                 .toList();
-        if (!refusing.isEmpty() && findings.stream().noneMatch(Finding.ClusterDown.class::isInstance)) {
-            findings.add(new Finding.ClusterDown(refusing));
+        if (!refusing.isEmpty() && findings.stream().noneMatch(SlotFinding.ClusterDown.class::isInstance)) {
+            findings.add(new SlotFinding.ClusterDown(refusing));
         }
     }
 
@@ -136,8 +136,8 @@ public final class SnapshotCheck {
                 NodeId server = AddressId.of(leading.master().instance().address());
                 boolean isMissed = now.nodes().containsKey(server)
                         && !now.answers(server)
-                        && findings.removeIf(Finding.NoMaster.class::isInstance);
-                if (isMissed && !findings.contains(new Finding.NotAsked(server))) {
+                        && findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
+                if (isMissed && !findings.contains(new MembershipFinding.NotAsked(server))) {
                     findings.add(WatchedServerCheck.down(reports, name, leading.master()));
                 }
             });
@@ -157,13 +157,13 @@ public final class SnapshotCheck {
                 .toList();
         boolean isTold = findings.stream()
                 .anyMatch(finding ->
-                        finding instanceof Finding.NoMaster || finding instanceof SentinelFinding.MasterDown);
+                        finding instanceof ServiceFinding.NoMaster || finding instanceof SentinelFinding.MasterDown);
         if (masters.size() < wanted && !orphans.isEmpty() && !isTold) {
-            findings.add(new Finding.NoMaster(orphans));
+            findings.add(new ServiceFinding.NoMaster(orphans));
         }
-        if (Light.isSplit(now) && findings.stream().noneMatch(Finding.SplitMasters.class::isInstance)) {
-            findings.removeIf(Finding.SeveralMasters.class::isInstance);
-            findings.add(new Finding.SplitMasters(masters));
+        if (Light.isSplit(now) && findings.stream().noneMatch(ReplicationFinding.SplitMasters.class::isInstance)) {
+            findings.removeIf(ReplicationFinding.SeveralMasters.class::isInstance);
+            findings.add(new ReplicationFinding.SplitMasters(masters));
         }
     }
 }

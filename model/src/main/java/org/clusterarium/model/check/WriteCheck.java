@@ -59,14 +59,14 @@ public final class WriteCheck {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!untold.isEmpty()) {
-            check.findings.add(new ServerFinding.FiguresHidden(untold));
+            check.findings.add(new ServiceFinding.FiguresHidden(untold));
         }
         observation.facts().forEach((node, facts) -> {
             if (facts.hiddenKeys() > 0) {
-                check.findings.add(new ServerFinding.KeysHidden(node, facts.hiddenKeys()));
+                check.findings.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
             }
             facts.repeatedImport()
-                    .ifPresent(repeated -> check.findings.add(new ServerFinding.ImportRepeats(
+                    .ifPresent(repeated -> check.findings.add(new SlotFinding.ImportRepeats(
                             node, repeated.slots(), repeated.attempts(), repeated.reason(), repeated.task())));
             boolean isMaster = merged.node(node).filter(ClusterNode::isMaster).isPresent();
             if (facts.obstacles().contains(WriteObstacle.LOADING)) {
@@ -75,7 +75,7 @@ public final class WriteCheck {
                         .ifPresent(check.findings::add);
             }
             if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
-                check.findings.add(new ServerFinding.ClientsAlmostFull(node));
+                check.findings.add(new ServiceFinding.ClientsAlmostFull(node));
             }
             check.checkDisk(node, facts, isMaster);
             if (isMaster) {
@@ -102,7 +102,7 @@ public final class WriteCheck {
                                                 .masterLinkUp())
                                 .isPresent());
         if (hasLostMaster || merged.masters().isEmpty() && !merged.nodes().isEmpty()) {
-            findings.add(new Finding.NoMaster((asked.isEmpty() ? merged.nodes() : asked)
+            findings.add(new ServiceFinding.NoMaster((asked.isEmpty() ? merged.nodes() : asked)
                     .stream().map(ClusterNode::id).toList()));
         }
     }
@@ -118,7 +118,7 @@ public final class WriteCheck {
                 .toList();
         if (!closed.isEmpty()) {
             findings.add(
-                    written.isEmpty() ? new ServerFinding.ReadOnly(closed) : new ServerFinding.WritesDenied(written));
+                    written.isEmpty() ? new ServiceFinding.ReadOnly(closed) : new ServiceFinding.WritesDenied(written));
         }
     }
 
@@ -128,31 +128,31 @@ public final class WriteCheck {
             Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(node));
             boolean refuses =
                     refusals.contains(WriteObstacle.APPEND_ONLY_FILE) || refusals.contains(WriteObstacle.SNAPSHOT);
-            findings.add(new Finding.DiskRefused(node, isMaster && refuses));
+            findings.add(new ServiceFinding.DiskRefused(node, isMaster && refuses));
         }
         if (facts.obstacles().contains(WriteObstacle.AOF_REWRITE)) {
-            findings.add(new ServerFinding.AofRewriteFailed(node));
+            findings.add(new ServiceFinding.AofRewriteFailed(node));
         }
         if (facts.obstacles().contains(WriteObstacle.AOF_MISSING)) {
-            findings.add(new ServerFinding.AofMissing(node));
+            findings.add(new ServiceFinding.AofMissing(node));
         }
     }
 
     private void checkMaster(NodeId master, NodeFacts facts) {
         Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(master));
         if (refusals.contains(WriteObstacle.REPLICAS)) {
-            findings.add(new Finding.TooFewReplicas(master));
+            findings.add(new ServiceFinding.TooFewReplicas(master));
         } else if (facts.goodReplicas() > 0 && facts.goodReplicas() == wantedReplicas(observation.settingsOf(master))) {
-            findings.add(new ServerFinding.NoSpareReplica(master, facts.goodReplicas()));
+            findings.add(new ServiceFinding.NoSpareReplica(master, facts.goodReplicas()));
         }
         if (refusals.contains(WriteObstacle.PAUSED)) {
-            findings.add(new Finding.ClientsPaused(master));
+            findings.add(new ServiceFinding.ClientsPaused(master));
         }
         if (refusals.contains(WriteObstacle.MEMORY)) {
-            findings.add(new Finding.MemoryFull(master, facts.usedMemoryBytes()));
+            findings.add(new ServiceFinding.MemoryFull(master, facts.usedMemoryBytes()));
         } else if ("noeviction".equals(observation.settingsOf(master).get("maxmemory-policy"))
                 && facts.isNearlyFull()) {
-            findings.add(new Finding.MemoryAlmostFull(master, facts.usedMemoryBytes(), facts.maxMemoryBytes()));
+            findings.add(new ServiceFinding.MemoryAlmostFull(master, facts.usedMemoryBytes(), facts.maxMemoryBytes()));
         }
     }
 
@@ -202,7 +202,7 @@ public final class WriteCheck {
                                 .equals(trouble.node().hostAndPort()))
                         .findFirst()
                         .ifPresent(node -> {
-                            all.remove(new Finding.NotAsked(node.id()));
+                            all.remove(new MembershipFinding.NotAsked(node.id()));
                             // Sentinels get the same errors, also with the right password
                             all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
                                     && refused.server().equals(node.id()));
@@ -216,6 +216,6 @@ public final class WriteCheck {
     private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {
         // it becomes the end of a sentence
         String words = error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
-        return new ServerFinding.RefusesCommands(node.id(), words, topology.isServing(node));
+        return new ServiceFinding.RefusesCommands(node.id(), words, topology.isServing(node));
     }
 }

@@ -1,5 +1,10 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.check.ConfigurationFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +17,6 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
@@ -140,26 +144,26 @@ public record Diagnosis(
         /** Whether a finding is its doing. Slots without a server never are. */
         boolean explains(Finding finding, ClusterTopology cluster) {
             return switch (finding) {
-                case Finding.OfOpenSlot f -> moved.contains(f.slot().slot());
-                case Finding.SlotsDisputed f -> f.slots().minus(moved).isEmpty();
-                case Finding.StrayKeys f -> f.slots().minus(moved).isEmpty();
+                case SlotFinding.OfOpenSlot f -> moved.contains(f.slot().slot());
+                case SlotFinding.SlotsDisputed f -> f.slots().minus(moved).isEmpty();
+                case SlotFinding.StrayKeys f -> f.slots().minus(moved).isEmpty();
                 // where they disagree about other slots, those are disputed too
-                case Finding.ViewsDisagree f -> !moved.isEmpty();
-                case Finding.NodeFailed f -> away.contains(f.node());
-                case Finding.NodeSuspected f -> away.contains(f.node());
-                case Finding.NotAsked f -> away.contains(f.node());
-                case Finding.LinkDown f -> away.contains(f.from()) || away.containsAll(f.to());
-                case ServerFinding.BusPortClosed f -> away.contains(f.node());
-                case Finding.ReplicaLinkDown f -> away.contains(f.replica());
-                case Finding.ReplicaCopies f -> away.contains(f.replica());
-                case Finding.ReplicaLags f -> away.contains(f.replica());
-                case ServerFinding.CopyRepeats f -> away.contains(f.replica());
-                case Finding.MasterWithoutReplica f ->
+                case SlotFinding.ViewsDisagree f -> !moved.isEmpty();
+                case MembershipFinding.NodeFailed f -> away.contains(f.node());
+                case MembershipFinding.NodeSuspected f -> away.contains(f.node());
+                case MembershipFinding.NotAsked f -> away.contains(f.node());
+                case MembershipFinding.LinkDown f -> away.contains(f.from()) || away.containsAll(f.to());
+                case MembershipFinding.BusPortClosed f -> away.contains(f.node());
+                case ReplicationFinding.ReplicaLinkDown f -> away.contains(f.replica());
+                case ReplicationFinding.ReplicaCopies f -> away.contains(f.replica());
+                case ReplicationFinding.ReplicaLags f -> away.contains(f.replica());
+                case ReplicationFinding.CopyRepeats f -> away.contains(f.replica());
+                case PlacementFinding.MasterWithoutReplica f ->
                     cluster.replicasOf(f.master()).stream().anyMatch(replica -> away.contains(replica.id()));
-                case Finding.MajorityOnOneHost f -> maintains;
-                case Finding.ReplicasOnHostOfMaster f -> maintains;
-                case Finding.ReplicaBesideMaster f -> maintains;
-                case Finding.ConfigurationDiffers f -> maintains;
+                case PlacementFinding.MajorityOnOneHost f -> maintains;
+                case PlacementFinding.ReplicasOnHostOfMaster f -> maintains;
+                case PlacementFinding.ReplicaBesideMaster f -> maintains;
+                case ConfigurationFinding.ConfigurationDiffers f -> maintains;
                 default -> false;
             };
         }

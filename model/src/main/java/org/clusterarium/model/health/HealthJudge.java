@@ -1,5 +1,7 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,7 +129,7 @@ public final class HealthJudge {
         return slow -> {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> {
-                Finding finding = new Finding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
+                Finding finding = new MembershipFinding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
                 findings.add(finding);
                 past.put(finding, slowness.lastMicros());
             });
@@ -205,7 +207,7 @@ public final class HealthJudge {
                             .isEmpty());
             List<List<NodeId>> present = new ArrayList<>();
             for (Finding finding : findings) {
-                if (finding instanceof Finding.ReplicaLags lag) {
+                if (finding instanceof ReplicationFinding.ReplicaLags lag) {
                     List<NodeId> who = List.of(lag.replica(), lag.master());
                     present.add(who);
                     lags.put(who, new LastSeen(finding, nowMicros));

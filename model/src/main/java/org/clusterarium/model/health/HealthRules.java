@@ -1,5 +1,8 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +12,6 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -47,10 +49,10 @@ public final class HealthRules {
         List<Finding> findings = new ArrayList<>();
         evidence.stored
                 .operations()
-                .forEach(open -> findings.add(new Finding.OperationUnfinished(open.fileName(), open.isInUse())));
+                .forEach(open -> findings.add(new ServiceFinding.OperationUnfinished(open.fileName(), open.isInUse())));
         evidence.stored.missingReplicas().stream()
                 .filter(address -> !isPolled(address, evidence))
-                .forEach(address -> findings.add(new ServerFinding.ReplicaMissing(address)));
+                .forEach(address -> findings.add(new ReplicationFinding.ReplicaMissing(address)));
         evidence.unwritableFiles.forEach(
                 (sentinel, error) -> findings.add(new SentinelFinding.FileUnwritable(sentinel, error)));
         return findings;
@@ -72,15 +74,15 @@ public final class HealthRules {
     private static Finding refined(Finding finding, HealthEvidence.Polled polled) {
         return switch (finding) {
             // one picture does not tell who reported a failure
-            case Finding.NodeFailed down when polled.isOnePicture() -> new Finding.NodeFailed(down.node(), List.of());
+            case MembershipFinding.NodeFailed down when polled.isOnePicture() -> new MembershipFinding.NodeFailed(down.node(), List.of());
             // a master that has restarted does not remember its replica, and a replay has no survey
-            case Finding.SeveralMasters several
+            case ReplicationFinding.SeveralMasters several
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
-                new Finding.SplitMasters(
+                new ReplicationFinding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
             // the last survey is seconds old, and the picture counts the silence itself
-            case ServerFinding.MasterSilent silent ->
-                new ServerFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
+            case MembershipFinding.MasterSilent silent ->
+                new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
             default -> finding;
         };
     }
@@ -89,9 +91,9 @@ public final class HealthRules {
     private static void addCut(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {
-            findings.removeIf(finding -> finding instanceof Finding.NodeFailed down && now.answers(down.node())
-                    || finding instanceof Finding.NodeSuspected suspected && now.answers(suspected.node()));
-            findings.addFirst(new ServerFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
+            findings.removeIf(finding -> finding instanceof MembershipFinding.NodeFailed down && now.answers(down.node())
+                    || finding instanceof MembershipFinding.NodeSuspected suspected && now.answers(suspected.node()));
+            findings.addFirst(new MembershipFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
         }
     }
 }

@@ -1,5 +1,9 @@
 package org.clusterarium.model.incident;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,7 +13,6 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerFinding;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
@@ -19,14 +22,14 @@ final class FindingSymptoms {
     private static final long ARRIVAL_MICROS = 20_000_000;
     /** {@link NodeSymptoms} tells these better. */
     private static final Set<Class<?>> OF_NODES = Set.of(
-            Finding.SlotsOfFailedOwner.class,
-            Finding.ClusterDown.class,
-            Finding.NodeFailed.class,
-            Finding.NodeSuspected.class,
-            ServerFinding.MasterSilent.class,
-            Finding.NotAsked.class,
-            Finding.MasterWithoutReplica.class,
-            Finding.NoMaster.class,
+            SlotFinding.SlotsOfFailedOwner.class,
+            SlotFinding.ClusterDown.class,
+            MembershipFinding.NodeFailed.class,
+            MembershipFinding.NodeSuspected.class,
+            MembershipFinding.MasterSilent.class,
+            MembershipFinding.NotAsked.class,
+            PlacementFinding.MasterWithoutReplica.class,
+            ServiceFinding.NoMaster.class,
             SentinelFinding.MasterDown.class);
 
     private final long startMicros;

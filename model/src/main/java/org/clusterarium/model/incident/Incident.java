@@ -1,5 +1,6 @@
 package org.clusterarium.model.incident;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +71,10 @@ public record Incident(
     /** Not every outage does: two masters of one data set both accept writes. */
     private static boolean refusesWrites(Finding finding) {
         return switch (finding) {
-            case Finding.SlotsOfFailedOwner slots -> true;
-            case Finding.SlotsOfLostOwner slots -> true;
-            case Finding.SlotsWithoutOwner slots -> true;
-            case Finding.ClusterDown down -> true;
+            case SlotFinding.SlotsOfFailedOwner slots -> true;
+            case SlotFinding.SlotsOfLostOwner slots -> true;
+            case SlotFinding.SlotsWithoutOwner slots -> true;
+            case SlotFinding.ClusterDown down -> true;
             default -> finding.state() == HealthState.OUTAGE && finding.area() == Area.SERVICE;
         };
     }

@@ -1,5 +1,6 @@
 package org.clusterarium.model.plan;
 
+import org.clusterarium.model.check.ReplicationFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.ReplicaBuffer;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -24,8 +24,8 @@ final class BufferRepair {
 
     BufferRepair(ClusterObservation observation) {
         HealthCheck.check(observation).stream()
-                .filter(ServerFinding.CopyRepeats.class::isInstance)
-                .map(ServerFinding.CopyRepeats.class::cast)
+                .filter(ReplicationFinding.CopyRepeats.class::isInstance)
+                .map(ReplicationFinding.CopyRepeats.class::cast)
                 .filter(finding -> finding.overflows() > 0 || finding.bufferBytes() > 0)
                 .forEach(finding -> repair(finding, observation));
     }
@@ -39,7 +39,7 @@ final class BufferRepair {
     }
 
     /** The replica has the same trouble with its own replicas when it has taken over. */
-    private void repair(ServerFinding.CopyRepeats finding, ClusterObservation observation) {
+    private void repair(ReplicationFinding.CopyRepeats finding, ClusterObservation observation) {
         long data = observation.factsOf(finding.master()).usedMemoryBytes();
         for (NodeId node : new TreeSet<>(List.of(finding.master(), finding.replica()))) {
             Optional<PlanStep> step =

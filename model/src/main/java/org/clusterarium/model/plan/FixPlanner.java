@@ -1,5 +1,6 @@
 package org.clusterarium.model.plan;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -60,7 +61,7 @@ public final class FixPlanner {
                 long keys = slots.stream()
                         .mapToLong(slot -> holdings.keys(slot, node))
                         .sum();
-                findings.add(new Finding.StrayKeys(node, slots, keys));
+                findings.add(new SlotFinding.StrayKeys(node, slots, keys));
             }
         }
         return findings;

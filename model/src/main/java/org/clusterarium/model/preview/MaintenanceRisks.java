@@ -1,5 +1,6 @@
 package org.clusterarium.model.preview;
 
+import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -80,15 +81,15 @@ final class MaintenanceRisks {
                 .toList();
         List<Finding> findings = new ArrayList<>(placement(now.with(others)).stream()
                 .filter(finding ->
-                        finding instanceof Finding.MajorityOnOneHost || finding instanceof Finding.MasterWithoutReplica)
+                        finding instanceof PlacementFinding.MajorityOnOneHost || finding instanceof PlacementFinding.MasterWithoutReplica)
                 .filter(finding -> !known.contains(finding))
-                .sorted(Comparator.comparing(Finding.MasterWithoutReplica.class::isInstance))
+                .sorted(Comparator.comparing(PlacementFinding.MasterWithoutReplica.class::isInstance))
                 .toList());
         findings.addAll(withoutSentinels(work));
         boolean isWholeHost =
                 others.stream().noneMatch(node -> picture.hostOf(node).equals(work.host()));
         boolean isOnlyReplica =
-                work.nodes().size() == 1 && findings.stream().allMatch(Finding.MasterWithoutReplica.class::isInstance);
+                work.nodes().size() == 1 && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
         if (!findings.isEmpty() && isOnlyReplica) {
             oneByOne.addAll(work.nodes());
             uncovered.addAll(findings);

@@ -1,5 +1,6 @@
 package org.clusterarium.model.preview;
 
+import org.clusterarium.model.check.PlacementFinding;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -59,7 +60,7 @@ public sealed interface Risk {
 
         /** Whether never more than one of them is away, of which only its own shard takes notice. */
         public boolean isOneByOne() {
-            return host.isEmpty() && findings.stream().allMatch(Finding.MasterWithoutReplica.class::isInstance);
+            return host.isEmpty() && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.model.preview;
 
+import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -127,10 +128,10 @@ final class RiskAssessor {
     /** The finding as one about a shard: a failover within it is no news. */
     private Object ofShard(Finding finding) {
         return switch (finding) {
-            case Finding.MasterWithoutReplica(var master) -> List.of(finding.getClass(), shard(master));
-            case Finding.ReplicasOnHostOfMaster(var master, var host) ->
+            case PlacementFinding.MasterWithoutReplica(var master) -> List.of(finding.getClass(), shard(master));
+            case PlacementFinding.ReplicasOnHostOfMaster(var master, var host) ->
                 List.of(finding.getClass(), shard(master), host);
-            case Finding.ReplicaBesideMaster(var master, var replica, var host) ->
+            case PlacementFinding.ReplicaBesideMaster(var master, var replica, var host) ->
                 List.of(finding.getClass(), shard(master), host);
             default -> finding;
         };

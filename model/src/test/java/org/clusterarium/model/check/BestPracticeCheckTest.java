@@ -22,7 +22,7 @@ class BestPracticeCheckTest {
         Map<String, String> careless = Map.of("save", "", "appendonly", "no", "maxmemory", "0");
         Map<String, String> careful = Map.of("save", "", "appendonly", "yes", "maxmemory", "1000000");
         assertThat(check(EVEN, Map.of(id(0), careless, id(1), careful)))
-                .containsExactly(new Finding.NothingSaved(List.of(id(0))), new Finding.NoMemoryLimit(List.of(id(0))));
+                .containsExactly(new ConfigurationFinding.NothingSaved(List.of(id(0))), new ConfigurationFinding.NoMemoryLimit(List.of(id(0))));
         assertThat(check(EVEN, Map.of(id(1), careful, id(2), Map.of()))).isEmpty();
     }
 
@@ -33,7 +33,7 @@ class BestPracticeCheckTest {
                 List.of(
                         Clusters.node(0, 0, Optional.empty(), SlotSet.of(new SlotRange(0, 9_999))),
                         Clusters.node(1, 1, Optional.empty(), SlotSet.of(new SlotRange(10_000, 16_383)))));
-        assertThat(check(uneven, Map.of())).containsExactly(new Finding.SlotsUneven(id(0), 10_000, 8_192));
+        assertThat(check(uneven, Map.of())).containsExactly(new PlacementFinding.SlotsUneven(id(0), 10_000, 8_192));
     }
 
     private static List<Finding> check(ClusterTopology topology, Map<NodeId, Map<String, String>> configuration) {

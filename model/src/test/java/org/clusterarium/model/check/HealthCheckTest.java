@@ -44,12 +44,12 @@ class HealthCheckTest {
     void slotsThatNobodyOwnsOrAFailedNodeOwnsAreErrors() {
         ClusterTopology holed = Clusters.change(
                 HEALTHY, id(0), node -> node.withSlots(node.slots().minus(SOME)));
-        assertThat(check(views(holed))).containsExactly(new Finding.SlotsWithoutOwner(SOME));
+        assertThat(check(views(holed))).containsExactly(new SlotFinding.SlotsWithoutOwner(SOME));
         ClusterTopology failed = Clusters.change(HEALTHY, id(1), node -> Clusters.flagged(node, NodeFlag.FAIL));
         assertThat(check(without(views(failed), id(1))))
                 .containsExactly(
-                        new Finding.SlotsOfFailedOwner(id(1), slotsOf(1)),
-                        new Finding.NodeFailed(id(1), List.of(id(0), id(2), id(3), id(4), id(5))))
+                        new SlotFinding.SlotsOfFailedOwner(id(1), slotsOf(1)),
+                        new MembershipFinding.NodeFailed(id(1), List.of(id(0), id(2), id(3), id(4), id(5))))
                 .extracting(Finding::state)
                 .containsExactly(HealthState.OUTAGE, HealthState.AT_RISK);
     }
@@ -61,25 +61,25 @@ class HealthCheckTest {
         List<NodeView> views = new ArrayList<>(views(HEALTHY));
         views.set(1, new NodeView(id(1), claimed));
         assertThat(check(views))
-                .contains(new Finding.SlotsClaimedTwice(List.of(id(0), id(1)), SOME))
-                .hasAtLeastOneElementOfType(Finding.ViewsDisagree.class)
-                .doesNotHaveAnyElementsOfTypes(Finding.SlotsDisputed.class);
+                .contains(new SlotFinding.SlotsClaimedTwice(List.of(id(0), id(1)), SOME))
+                .hasAtLeastOneElementOfType(SlotFinding.ViewsDisagree.class)
+                .doesNotHaveAnyElementsOfTypes(SlotFinding.SlotsDisputed.class);
         ClusterTopology hearsay = Clusters.change(
                 claimed, id(0), node -> node.withSlots(node.slots().minus(SOME)));
         views.set(1, new NodeView(id(1), HEALTHY));
         views.set(2, new NodeView(id(2), hearsay));
         assertThat(check(views))
                 .containsExactly(
-                        new Finding.SlotsDisputed(List.of(id(0), id(1)), SOME),
-                        new Finding.ViewsDisagree(List.of(List.of(id(0), id(1), id(3), id(4), id(5)), List.of(id(2)))));
+                        new SlotFinding.SlotsDisputed(List.of(id(0), id(1)), SOME),
+                        new SlotFinding.ViewsDisagree(List.of(List.of(id(0), id(1), id(3), id(4), id(5)), List.of(id(2)))));
     }
 
     @Test
     void openSlotsAreReportedByTheNodeThatHasThem() {
         List<NodeView> onMaster = with(views(HEALTHY), id(0), node -> node.withOpenSlots(List.of(MIGRATING)));
-        assertThat(check(onMaster)).containsExactly(new Finding.SlotOpen(id(0), MIGRATING));
+        assertThat(check(onMaster)).containsExactly(new SlotFinding.SlotOpen(id(0), MIGRATING));
         List<NodeView> onReplica = with(views(HEALTHY), id(3), node -> node.withOpenSlots(List.of(MIGRATING)));
-        assertThat(check(onReplica)).containsExactly(new Finding.SlotOpenOnReplica(id(3), MIGRATING));
+        assertThat(check(onReplica)).containsExactly(new SlotFinding.SlotOpenOnReplica(id(3), MIGRATING));
     }
 
     @Test
@@ -92,31 +92,31 @@ class HealthCheckTest {
         views.set(0, new NodeView(id(0), new ClusterTopology(Shape.CLUSTER, more)));
         assertThat(check(views))
                 .contains(
-                        new Finding.Ghost(id(40), List.of(id(0))),
-                        new Finding.NotKnownToAll(id(41), List.of(id(0)), List.of(id(1), id(2), id(3), id(4), id(5))),
-                        new Finding.NotAsked(id(41)),
-                        new Finding.InHandshake(NodeAddress.of("10.0.0.6", 7_042), List.of(id(0))));
+                        new MembershipFinding.Ghost(id(40), List.of(id(0))),
+                        new MembershipFinding.NotKnownToAll(id(41), List.of(id(0)), List.of(id(1), id(2), id(3), id(4), id(5))),
+                        new MembershipFinding.NotAsked(id(41)),
+                        new MembershipFinding.InHandshake(NodeAddress.of("10.0.0.6", 7_042), List.of(id(0))));
     }
 
     @Test
     void singlePointsOfFailureAreWarnings() {
         ClusterTopology crowded = Clusters.change(HEALTHY, id(3), node -> moved(node, 0));
-        assertThat(check(views(crowded))).containsExactly(new Finding.ReplicasOnHostOfMaster(id(0), "10.0.0.0"));
+        assertThat(check(views(crowded))).containsExactly(new PlacementFinding.ReplicasOnHostOfMaster(id(0), "10.0.0.0"));
         ClusterTopology bare = Clusters.change(HEALTHY, id(3), node -> node.asReplicaOf(id(1)));
         assertThat(check(views(bare)))
                 .containsExactly(
-                        new Finding.MasterWithoutReplica(id(0)),
-                        new Finding.ReplicaBesideMaster(id(1), id(3), "10.0.0.1"));
+                        new PlacementFinding.MasterWithoutReplica(id(0)),
+                        new PlacementFinding.ReplicaBesideMaster(id(1), id(3), "10.0.0.1"));
         ClusterTopology lonely = Clusters.change(HEALTHY, id(1), node -> moved(node, 0));
-        assertThat(check(views(lonely))).contains(new Finding.MajorityOnOneHost("10.0.0.0", 2, 3));
+        assertThat(check(views(lonely))).contains(new PlacementFinding.MajorityOnOneHost("10.0.0.0", 2, 3));
         ClusterTopology together = HEALTHY.with(
                 HEALTHY.nodes().stream().map(node -> moved(node, 0)).toList());
-        assertThat(check(views(together))).containsExactly(new Finding.OneHost("10.0.0.0"));
+        assertThat(check(views(together))).containsExactly(new PlacementFinding.OneHost("10.0.0.0"));
         ClusterTopology orphaned = Clusters.change(HEALTHY, id(3), node -> node.asReplicaOf(id(5)));
-        assertThat(check(views(orphaned))).contains(new Finding.ReplicaOfNoMaster(id(3), id(5)));
+        assertThat(check(views(orphaned))).contains(new PlacementFinding.ReplicaOfNoMaster(id(3), id(5)));
         ClusterTopology siblings = Clusters.change(Clusters.fresh(3, 0, 2), id(6), node -> moved(node, 1));
         assertThat(check(views(siblings)))
-                .contains(new Finding.ReplicasShareHost(id(0), "10.0.0.1", List.of(id(3), id(6))));
+                .contains(new PlacementFinding.ReplicasShareHost(id(0), "10.0.0.1", List.of(id(3), id(6))));
     }
 
     /** Valkey 9 reports 16 databases in cluster mode too, where only cluster-databases counts; others report 1. */
@@ -124,7 +124,7 @@ class HealthCheckTest {
     void inAClusterOnlyItsOwnNumberOfDatabasesIsCompared() {
         assertThat(databases("1")).isEmpty();
         assertThat(databases("4"))
-                .containsExactly(new Finding.ConfigurationDiffers(
+                .containsExactly(new ConfigurationFinding.ConfigurationDiffers(
                         "cluster-databases", Map.of("1", List.of(id(0)), "4", List.of(id(1)))));
     }
 
@@ -150,11 +150,11 @@ class HealthCheckTest {
                 views(HEALTHY), Map.of(), facts, Map.of(id(0), 9L, id(1), 9L, id(2), 8L), configuration);
         assertThat(HealthCheck.check(observation))
                 .containsExactly(
-                        new Finding.EpochsDiffer(8, 9, List.of(id(2))),
-                        new Finding.MasterWithoutReplica(id(1)),
-                        new Finding.ReplicaLags(id(3), id(0), 8_000_000),
-                        new Finding.ReplicaLinkDown(id(4), id(1)),
-                        new Finding.ConfigurationDiffers(
+                        new SlotFinding.EpochsDiffer(8, 9, List.of(id(2))),
+                        new PlacementFinding.MasterWithoutReplica(id(1)),
+                        new ReplicationFinding.ReplicaLags(id(3), id(0), 8_000_000),
+                        new ReplicationFinding.ReplicaLinkDown(id(4), id(1)),
+                        new ConfigurationFinding.ConfigurationDiffers(
                                 "cluster-node-timeout", Map.of("15000", List.of(id(0)), "5000", List.of(id(1)))));
     }
 
@@ -163,19 +163,19 @@ class HealthCheckTest {
         Map<NodeId, NodeFacts> facts = new TreeMap<>(
                 Map.of(id(4), NodeFacts.of(NodeInfo.parse("role:slave\r\nmaster_sync_in_progress:1\r\n"), false)));
         assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
-                .contains(new Finding.ReplicaCopies(id(4), id(1), 0, 0))
-                .doesNotContain(new Finding.ReplicaLinkDown(id(4), id(1)));
+                .contains(new ReplicationFinding.ReplicaCopies(id(4), id(1), 0, 0))
+                .doesNotContain(new ReplicationFinding.ReplicaLinkDown(id(4), id(1)));
         facts.put(id(1), NodeFacts.of(NodeInfo.parse("role:master\r\nconnected_slaves:0\r\n"), false));
         assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
                 .as("one without the master's password tries it each second")
-                .contains(new Finding.ReplicaLinkDown(id(4), id(1)));
+                .contains(new ReplicationFinding.ReplicaLinkDown(id(4), id(1)));
     }
 
     @Test
     void aServerThatWasForgottenButNotResetIsNamed() {
         NodeAddress replica = HEALTHY.node(id(3)).orElseThrow().address();
         NodeAddress forgotten = new NodeAddress("10.9.9.9", 7000, 0);
-        assertThat(copiedBy(replica, forgotten)).containsExactly(new Finding.OutsiderCopies(id(0), forgotten));
+        assertThat(copiedBy(replica, forgotten)).containsExactly(new ReplicationFinding.OutsiderCopies(id(0), forgotten));
         assertThat(copiedBy(replica)).isEmpty();
         assertThat(copiedBy(forgotten))
                 .as("the replica, at an address that only its master sees")
@@ -208,7 +208,7 @@ class HealthCheckTest {
                         true,
                         node.slots(),
                         List.of()));
-        assertThat(check(views(colliding))).containsExactly(new Finding.EpochCollision(1, List.of(id(0), id(1))));
+        assertThat(check(views(colliding))).containsExactly(new SlotFinding.EpochCollision(1, List.of(id(0), id(1))));
         ClusterTopology cut = Clusters.change(
                 HEALTHY,
                 id(2),
@@ -226,10 +226,10 @@ class HealthCheckTest {
                         List.of()));
         List<NodeView> views = new ArrayList<>(views(HEALTHY));
         views.set(0, new NodeView(id(0), cut));
-        assertThat(check(views)).containsExactly(new Finding.LinkDown(id(0), List.of(id(2))));
+        assertThat(check(views)).containsExactly(new MembershipFinding.LinkDown(id(0), List.of(id(2))));
         ClusterTopology suspicious = Clusters.change(HEALTHY, id(2), node -> Clusters.flagged(node, NodeFlag.PFAIL));
         views.set(0, new NodeView(id(0), suspicious));
-        assertThat(check(views)).containsExactly(new Finding.NodeSuspected(id(2), List.of(id(0))));
+        assertThat(check(views)).containsExactly(new MembershipFinding.NodeSuspected(id(2), List.of(id(0))));
     }
 
     @Test

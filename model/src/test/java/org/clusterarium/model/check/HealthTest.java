@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class HealthTest {
     private static final NodeId NODE = new NodeId("a".repeat(40));
-    private static final Finding OUTAGE = new Finding.TooFewReplicas(NODE);
-    private static final Finding RISK = new Finding.MasterWithoutReplica(NODE);
-    private static final Finding NOTE = new Finding.NoMemoryLimit(List.of(NODE));
+    private static final Finding OUTAGE = new ServiceFinding.TooFewReplicas(NODE);
+    private static final Finding RISK = new PlacementFinding.MasterWithoutReplica(NODE);
+    private static final Finding NOTE = new ConfigurationFinding.NoMemoryLimit(List.of(NODE));
 
     /** All kinds of findings, and the state of a deployment in which nothing worse was found. */
     private static final Map<HealthState, String> STATES = Map.of(
@@ -73,28 +73,28 @@ class HealthTest {
     void whatFollowsFromAnotherFindingIsNotToldWithWrongAdvice() {
         Finding refuses = new SentinelFinding.Refuses("shop", NODE, List.of());
         Finding unreached = new SentinelFinding.OutOfReach("shop", NODE);
-        assertThat(HealthCheck.isExplained(refuses, List.of(new Finding.DiskRefused(NODE, false))))
+        assertThat(HealthCheck.isExplained(refuses, List.of(new ServiceFinding.DiskRefused(NODE, false))))
                 .isTrue();
-        assertThat(HealthCheck.isExplained(unreached, List.of(new Finding.ClientsPaused(NODE))))
+        assertThat(HealthCheck.isExplained(unreached, List.of(new ServiceFinding.ClientsPaused(NODE))))
                 .isTrue();
-        assertThat(HealthCheck.isExplained(refuses, List.of(new Finding.ClientsPaused(NODE))))
+        assertThat(HealthCheck.isExplained(refuses, List.of(new ServiceFinding.ClientsPaused(NODE))))
                 .isFalse();
     }
 
     @Test
     void evidenceDecidesWhereTheKindAloneCannot() {
-        assertThat(new Finding.DiskRefused(NODE, true).state()).isEqualTo(HealthState.OUTAGE);
-        assertThat(new Finding.AddressLost(NODE, List.of(), true).state())
+        assertThat(new ServiceFinding.DiskRefused(NODE, true).state()).isEqualTo(HealthState.OUTAGE);
+        assertThat(new MembershipFinding.AddressLost(NODE, List.of(), true).state())
                 .as("clients are sent to :0")
                 .isEqualTo(HealthState.OUTAGE);
-        assertThat(new Finding.DiskRefused(NODE, false).state()).isEqualTo(HealthState.AT_RISK);
-        assertThat(new Finding.OneHost("10.0.0.1").state()).isEqualTo(HealthState.AT_RISK);
-        assertThat(new Finding.OneHost("127.0.0.1").state())
+        assertThat(new ServiceFinding.DiskRefused(NODE, false).state()).isEqualTo(HealthState.AT_RISK);
+        assertThat(new PlacementFinding.OneHost("10.0.0.1").state()).isEqualTo(HealthState.AT_RISK);
+        assertThat(new PlacementFinding.OneHost("127.0.0.1").state())
                 .describedAs("clients run on the same host")
                 .isEqualTo(HealthState.HEALTHY);
-        assertThat(new Finding.ConfigurationDiffers("maxmemory", Map.of()).state())
+        assertThat(new ConfigurationFinding.ConfigurationDiffers("maxmemory", Map.of()).state())
                 .isEqualTo(HealthState.AT_RISK);
-        assertThat(new Finding.ConfigurationDiffers("appendonly", Map.of()).state())
+        assertThat(new ConfigurationFinding.ConfigurationDiffers("appendonly", Map.of()).state())
                 .isEqualTo(HealthState.HEALTHY);
     }
 

@@ -50,9 +50,9 @@ class OddStatesTest {
         assertThat(lost.coveredSlots()).isEqualTo(SlotSet.ALL.minus(slotsOf(2)));
         assertThat(check(views(lost, Set.of(id(2)))))
                 .contains(
-                        new Finding.SlotsOfLostOwner(id(2), slotsOf(2)),
-                        new Finding.Ghost(id(2), List.of(id(0), id(1))))
-                .doesNotHaveAnyElementsOfTypes(Finding.NoMajority.class, Finding.SlotsOfFailedOwner.class);
+                        new SlotFinding.SlotsOfLostOwner(id(2), slotsOf(2)),
+                        new MembershipFinding.Ghost(id(2), List.of(id(0), id(1))))
+                .doesNotHaveAnyElementsOfTypes(MembershipFinding.NoMajority.class, SlotFinding.SlotsOfFailedOwner.class);
     }
 
     @Test
@@ -63,9 +63,9 @@ class OddStatesTest {
                 new NodeView(id(0), WITHOUT_REPLICAS), new NodeView(id(1), seenBy1), new NodeView(id(2), seenBy2));
         assertThat(check(views))
                 .contains(
-                        new Finding.AddressLost(id(1), List.of(id(2)), true),
-                        new Finding.AddressLost(id(2), List.of(id(1)), true))
-                .doesNotHaveAnyElementsOfTypes(Finding.Ghost.class, Finding.SlotsOfLostOwner.class);
+                        new MembershipFinding.AddressLost(id(1), List.of(id(2)), true),
+                        new MembershipFinding.AddressLost(id(2), List.of(id(1)), true))
+                .doesNotHaveAnyElementsOfTypes(MembershipFinding.Ghost.class, SlotFinding.SlotsOfLostOwner.class);
         assertThat(MergedView.of(views.subList(1, 2)).node(id(2)).orElseThrow().isUsable())
                 .describedAs("nobody who was asked has its address")
                 .isFalse();
@@ -79,15 +79,15 @@ class OddStatesTest {
         ClusterTopology dead = Clusters.failed(HEALTHY, id(5));
         assertThat(check(views(dead, Set.of(id(5)))))
                 .containsExactly(
-                        new Finding.NodeFailed(id(5), List.of(id(0), id(1), id(2), id(3), id(4))),
-                        new Finding.MasterWithoutReplica(id(2)));
+                        new MembershipFinding.NodeFailed(id(5), List.of(id(0), id(1), id(2), id(3), id(4))),
+                        new PlacementFinding.MasterWithoutReplica(id(2)));
     }
 
     @Test
     void aReplicaThatMayNotTakeOverIsNoCover() {
         ClusterTopology forbidden =
                 Clusters.change(HEALTHY, id(5), node -> Clusters.flagged(node, NodeFlag.NOFAILOVER));
-        assertThat(check(views(forbidden, Set.of()))).containsExactly(new Finding.MasterWithoutReplica(id(2)));
+        assertThat(check(views(forbidden, Set.of()))).containsExactly(new PlacementFinding.MasterWithoutReplica(id(2)));
     }
 
     @Test
@@ -96,9 +96,9 @@ class OddStatesTest {
                 Clusters.change(HEALTHY, id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL)),
                 id(1),
                 node -> Clusters.flagged(node, NodeFlag.PFAIL));
-        assertThat(check(views(two, Set.of(id(0), id(1))))).contains(new Finding.NoMajority(List.of(id(0), id(1)), 3));
+        assertThat(check(views(two, Set.of(id(0), id(1))))).contains(new MembershipFinding.NoMajority(List.of(id(0), id(1)), 3));
         assertThat(check(views(Clusters.failed(HEALTHY, id(0)), Set.of(id(0)))))
-                .doesNotHaveAnyElementsOfTypes(Finding.NoMajority.class);
+                .doesNotHaveAnyElementsOfTypes(MembershipFinding.NoMajority.class);
     }
 
     /** A replica was promoted on the one side of a split, while the old master goes on serving on the other. */
@@ -112,20 +112,20 @@ class OddStatesTest {
         for (int i = 0; i < 6; i++) {
             views.add(new NodeView(id(i), i == 2 ? HEALTHY : majority));
         }
-        assertThat(check(views)).contains(new Finding.SlotsClaimedTwice(List.of(id(2), id(5)), slotsOf(2)));
+        assertThat(check(views)).contains(new SlotFinding.SlotsClaimedTwice(List.of(id(2), id(5)), slotsOf(2)));
         views.remove(2);
         assertThat(check(views))
                 .describedAs("the old master cannot be asked")
-                .doesNotHaveAnyElementsOfTypes(Finding.SlotsClaimedTwice.class);
+                .doesNotHaveAnyElementsOfTypes(SlotFinding.SlotsClaimedTwice.class);
     }
 
     @Test
     void aReplicaCoversItsMasterOnlyWhileItFollowsIt() {
         assertThat(check(HEALTHY, Map.of(id(3), new NodeFacts(0, 0, 0, 0, false))))
-                .contains(new Finding.MasterWithoutReplica(id(0)), new Finding.ReplicaLinkDown(id(3), id(0)));
+                .contains(new PlacementFinding.MasterWithoutReplica(id(0)), new ReplicationFinding.ReplicaLinkDown(id(3), id(0)));
         assertThat(check(HEALTHY, Map.of(id(3), replica("redis 7.0.15"))))
                 .describedAs("its link is up, but it does not understand its master")
-                .containsExactly(new Finding.ReplicaRefusesWrites(id(3), id(0), 7));
+                .containsExactly(new ReplicationFinding.ReplicaRefusesWrites(id(3), id(0), 7));
         assertThat(errorsOfAReplica("valkey 8.1.1", "valkey 9.1.2")).isNotEmpty();
         assertThat(errorsOfAReplica("valkey 9.0.0", "valkey 9.1.2")).isNotEmpty();
         assertThat(errorsOfAReplica("redis 8.0.6", "redis 8.0.6")).isNotEmpty();
@@ -134,7 +134,7 @@ class OddStatesTest {
                 .isEmpty();
         assertThat(check(HEALTHY, Map.of(id(3), NodeFacts.of(NodeInfo.parse(""), true))))
                 .containsExactly(
-                        new Finding.ClusterDown(List.of(id(3))), new ServerFinding.FiguresHidden(List.of(id(3))));
+                        new SlotFinding.ClusterDown(List.of(id(3))), new ServiceFinding.FiguresHidden(List.of(id(3))));
     }
 
     @Test
@@ -143,19 +143,19 @@ class OddStatesTest {
         assertThat(ofFirstMaster(fine)).isEmpty();
         assertThat(ofFirstMaster(fine + "min_slaves_good_slaves:1\r\n")).isEmpty();
         assertThat(ofFirstMaster(fine + "min_slaves_good_slaves:0\r\n"))
-                .containsExactly(new Finding.TooFewReplicas(id(0)));
+                .containsExactly(new ServiceFinding.TooFewReplicas(id(0)));
         assertThat(ofFirstMaster("role:master\r\nrdb_last_bgsave_status:err\r\n"))
-                .containsExactly(new Finding.DiskRefused(id(0), true));
+                .containsExactly(new ServiceFinding.DiskRefused(id(0), true));
         assertThat(ofFirstMaster("role:master\r\naof_last_write_status:err\r\n"))
-                .containsExactly(new Finding.DiskRefused(id(0), true));
+                .containsExactly(new ServiceFinding.DiskRefused(id(0), true));
         assertThat(ofFirstMaster(fine + "paused_reason:client_pause\r\npaused_actions:write\r\n"))
-                .containsExactly(new Finding.ClientsPaused(id(0)));
+                .containsExactly(new ServiceFinding.ClientsPaused(id(0)));
         assertThat(ofFirstMaster(fine + "paused_actions:none\r\n")).isEmpty();
     }
 
     @Test
     void aMasterIsFullIfItsPolicyFindsNothingToEvict() {
-        Finding full = new Finding.MemoryFull(id(0), 1_100);
+        Finding full = new ServiceFinding.MemoryFull(id(0), 1_100);
         String used = "role:master\r\nused_memory:1100\r\nmaxmemory:1000\r\n";
         assertThat(ofFirstMaster(used + "maxmemory_policy:noeviction\r\n")).containsExactly(full);
         assertThat(ofFirstMaster(used + "maxmemory_policy:volatile-lru\r\ndb0:keys=9,expires=0\r\n"))
@@ -172,8 +172,8 @@ class OddStatesTest {
     @Test
     void aServerThatSaysWhyItRefusesThisProgramRefusesAllClients() {
         assertThat(ofFirstMaster("role:master\r\nloading:1\r\n"))
-                .containsExactly(new ServerFinding.RefusesCommands(id(0), "LOADING", true));
-        List<Finding> silent = List.of(new Finding.NotAsked(id(0)), new Finding.NotAsked(id(3)));
+                .containsExactly(new ServiceFinding.RefusesCommands(id(0), "LOADING", true));
+        List<Finding> silent = List.of(new MembershipFinding.NotAsked(id(0)), new MembershipFinding.NotAsked(id(3)));
         List<Finding> told = WriteCheck.withRefusals(
                 silent,
                 HEALTHY,
@@ -183,9 +183,9 @@ class OddStatesTest {
                 AddressMap.EMPTY);
         assertThat(told)
                 .containsExactly(
-                        new Finding.NotAsked(id(3)),
-                        new ServerFinding.RefusesCommands(id(0), "LOADING Redis is loading", true));
-        assertThat(new ServerFinding.RefusesCommands(id(3), "", false).state()).isEqualTo(HealthState.AT_RISK);
+                        new MembershipFinding.NotAsked(id(3)),
+                        new ServiceFinding.RefusesCommands(id(0), "LOADING Redis is loading", true));
+        assertThat(new ServiceFinding.RefusesCommands(id(3), "", false).state()).isEqualTo(HealthState.AT_RISK);
     }
 
     @Test
@@ -193,11 +193,11 @@ class OddStatesTest {
         NodeAddress reached = NodeAddress.of("127.0.0.1", 7_001);
         NodeAddress announced = HEALTHY.node(id(0)).orElseThrow().address();
         assertThat(WriteCheck.withRefusals(
-                        List.of(new Finding.NotAsked(id(0))),
+                        List.of(new MembershipFinding.NotAsked(id(0))),
                         HEALTHY,
                         List.of(new Trouble(reached, TroubleKind.BUSY, "BUSY Redis is busy", 0)),
                         new AddressMap(List.of(new AddressMap.Entry(Optional.empty(), announced, reached)))))
-                .containsExactly(new ServerFinding.RefusesCommands(id(0), "BUSY Redis is busy", true));
+                .containsExactly(new ServiceFinding.RefusesCommands(id(0), "BUSY Redis is busy", true));
     }
 
     private static Trouble trouble(NodeId node, TroubleKind kind, String detail) {
@@ -206,14 +206,14 @@ class OddStatesTest {
 
     @Test
     void twoMastersAreTooFew() {
-        assertThat(check(Clusters.fresh(2, 0, 1), Map.of())).containsExactly(new ServerFinding.FewMasters(2));
-        assertThat(check(Clusters.fresh(1, 0, 2), Map.of())).contains(new ServerFinding.FewMasters(1));
+        assertThat(check(Clusters.fresh(2, 0, 1), Map.of())).containsExactly(new PlacementFinding.FewMasters(2));
+        assertThat(check(Clusters.fresh(1, 0, 2), Map.of())).contains(new PlacementFinding.FewMasters(1));
     }
 
     @Test
     void clientsThatAreSentToHostNamesNeedThem() {
         assertThat(ofFirstMaster("role:master\r\n", Map.of("cluster-preferred-endpoint-type", "hostname")))
-                .containsExactly(new ServerFinding.HostnamesMissing(
+                .containsExactly(new MembershipFinding.HostnamesMissing(
                         HEALTHY.nodes().stream().map(ClusterNode::id).toList()));
         assertThat(ofFirstMaster("role:master\r\n", Map.of("cluster-preferred-endpoint-type", "ip")))
                 .isEmpty();
@@ -224,26 +224,26 @@ class OddStatesTest {
         String taken = "role:master\r\nmaxclients:100\r\nconnected_clients:70\r\n";
         assertThat(ofFirstMaster(taken + "cluster_connections:10\r\n")).isEmpty();
         assertThat(ofFirstMaster(taken + "cluster_connections:20\r\n"))
-                .containsExactly(new ServerFinding.ClientsAlmostFull(id(0)));
+                .containsExactly(new ServiceFinding.ClientsAlmostFull(id(0)));
     }
 
     @Test
     void settingsDecideWhetherWritesAreRefused() {
         String snapshotFailed = "role:master\r\nrdb_last_bgsave_status:err\r\n";
         assertThat(ofFirstMaster(snapshotFailed, Map.of("stop-writes-on-bgsave-error", "no")))
-                .containsExactly(new Finding.DiskRefused(id(0), false));
+                .containsExactly(new ServiceFinding.DiskRefused(id(0), false));
         String oneReplica = "role:master\r\nmin_slaves_good_slaves:1\r\n";
         assertThat(ofFirstMaster(oneReplica, Map.of("min-replicas-to-write", "1")))
                 .describedAs("its only replica must not fail")
-                .containsExactly(new ServerFinding.NoSpareReplica(id(0), 1));
+                .containsExactly(new ServiceFinding.NoSpareReplica(id(0), 1));
         assertThat(ofFirstMaster("role:master\r\nmin_slaves_good_slaves:2\r\n", Map.of("min-replicas-to-write", "1")))
                 .isEmpty();
         assertThat(ofFirstMaster(oneReplica, Map.of("min-replicas-to-write", "2")))
-                .containsExactly(new Finding.TooFewReplicas(id(0)));
+                .containsExactly(new ServiceFinding.TooFewReplicas(id(0)));
         assertThat(ofFirstMaster(
                         "role:master\r\nused_memory:950\r\nmaxmemory:1000\r\n",
                         Map.of("maxmemory-policy", "noeviction")))
-                .containsExactly(new Finding.MemoryAlmostFull(id(0), 950, 1_000));
+                .containsExactly(new ServiceFinding.MemoryAlmostFull(id(0), 950, 1_000));
     }
 
     private static List<Finding> ofFirstMaster(String info, Map<String, String> settings) {
@@ -288,7 +288,7 @@ class OddStatesTest {
         List<NodeView> views = new ArrayList<>(views(HEALTHY, Set.of()));
         views.set(0, new NodeView(id(0), mixed));
         views.set(2, new NodeView(id(2), mixed));
-        assertThat(check(views)).containsExactly(new Finding.NoRedirects(id(1), List.of(id(0), id(2))));
+        assertThat(check(views)).containsExactly(new MembershipFinding.NoRedirects(id(1), List.of(id(0), id(2))));
         assertThat(MergedView.of(views).node(id(1)).orElseThrow().address())
                 .isEqualTo(NodeAddress.of("10.0.0.1", 7_001));
     }
@@ -296,21 +296,21 @@ class OddStatesTest {
     @Test
     void chainsOfReplicasAreWrongInsideAClusterOnly() {
         ClusterTopology chained = Clusters.change(HEALTHY, id(3), node -> node.asReplicaOf(id(5)));
-        assertThat(check(views(chained, Set.of()))).contains(new Finding.ReplicaOfNoMaster(id(3), id(5)));
+        assertThat(check(views(chained, Set.of()))).contains(new PlacementFinding.ReplicaOfNoMaster(id(3), id(5)));
         ClusterTopology outside = new ClusterTopology(
                 Shape.REPLICATION,
                 List.of(server(0, Optional.empty()), server(1, Optional.of(id(0))), server(2, Optional.of(id(1)))));
         assertThat(check(views(outside, Set.of()))).isEmpty();
         ClusterTopology orphan = new ClusterTopology(
                 Shape.REPLICATION, List.of(server(0, Optional.empty()), server(1, Optional.of(id(9)))));
-        assertThat(check(views(orphan, Set.of()))).contains(new Finding.ReplicaOfNoMaster(id(1), id(9)));
+        assertThat(check(views(orphan, Set.of()))).contains(new PlacementFinding.ReplicaOfNoMaster(id(1), id(9)));
     }
 
     @Test
     void aReplicaThatCopiedAnEmptyServerIsPromotedOnlyOnRequest() {
         ClusterTopology replaced = Clusters.change(HEALTHY, id(0), OddStatesTest::lost);
         ClusterObservation emptied = withKeys(replaced, 0);
-        assertThat(HealthCheck.check(emptied)).contains(new ServerFinding.ReplicaEmptied(id(3), id(0)));
+        assertThat(HealthCheck.check(emptied)).contains(new ReplicationFinding.ReplicaEmptied(id(3), id(0)));
         assertThat(fix(emptied).plan().steps()).isEmpty();
         assertThat(fix(emptied).left()).extracting(Reason::what).contains(PlanObstacle.HEIR_EMPTIED);
         assertThat(fix(emptied, FixOption.TAKE_OVER).plan().steps())
@@ -323,9 +323,9 @@ class OddStatesTest {
         ClusterTopology dead = Clusters.failed(HEALTHY, id(0));
         long epoch = dead.node(id(0)).orElseThrow().configEpoch();
         List<NodeView> views = new ArrayList<>(views(dead, Set.of(id(0))));
-        assertThat(check(views)).doesNotHaveAnyElementsOfTypes(ServerFinding.ReplicaEpochOld.class);
+        assertThat(check(views)).doesNotHaveAnyElementsOfTypes(SlotFinding.ReplicaEpochOld.class);
         views.set(0, new NodeView(id(1), Clusters.change(dead, id(0), node -> with(node, 99, false))));
-        assertThat(check(views)).contains(new ServerFinding.ReplicaEpochOld(id(3), id(0), epoch, 99));
+        assertThat(check(views)).contains(new SlotFinding.ReplicaEpochOld(id(3), id(0), epoch, 99));
     }
 
     @Test
@@ -338,13 +338,13 @@ class OddStatesTest {
                                 node.address().host(), node.address().port(), 1234)));
         List<NodeView> views = new ArrayList<>(views(seen, Set.of(id(4))));
         views.add(new NodeView(id(4), HEALTHY));
-        assertThat(check(views)).containsExactly(new ServerFinding.BusPortClosed(id(4), 1234));
+        assertThat(check(views)).containsExactly(new MembershipFinding.BusPortClosed(id(4), 1234));
         assertThat(fix(ClusterObservation.of(views)).left())
                 .containsExactly(Reason.of(PlanObstacle.BUS_PORT_CLOSED, id(4), "1234"));
 
         views = new ArrayList<>(views(HEALTHY, Set.of(id(0))));
         views.add(new NodeView(id(0), seen));
-        assertThat(check(views)).as("one link").containsExactly(new Finding.LinkDown(id(0), List.of(id(4))));
+        assertThat(check(views)).as("one link").containsExactly(new MembershipFinding.LinkDown(id(0), List.of(id(4))));
     }
 
     private static ClusterNode with(ClusterNode node, long epoch, boolean isLinked) {

@@ -63,9 +63,9 @@ class ReplicaSettingCheckTest {
         Map<String, String> master = before6("", "secret");
         Map<String, String> replica = before6("secret", "secret");
         assertThat(check("5.0.14", master, replica))
-                .containsExactly(new ServerFinding.ReplicaLoginRefused(id(0), List.of(id(3))));
+                .containsExactly(new ReplicationFinding.ReplicaLoginRefused(id(0), List.of(id(3))));
         assertThat(check("5.0.14", replica, before6("older", "secret")))
-                .containsExactly(new ServerFinding.ReplicaLoginRefused(id(3), List.of(id(0))));
+                .containsExactly(new ReplicationFinding.ReplicaLoginRefused(id(3), List.of(id(0))));
         assertThat(check("5.0.14", replica, replica)).isEmpty();
         assertThat(replica.toString()).doesNotContain("secret");
     }
@@ -82,9 +82,9 @@ class ReplicaSettingCheckTest {
         Map<String, String> replica = Map.of("proto-max-bulk-len", "5000", "client-query-buffer-limit", "2000");
         assertThat(check("6.2.14", master, replica))
                 .containsExactly(
-                        new ServerFinding.BufferBelowBacklog(id(0), "client-output-buffer-limit", 3000, 4000),
-                        new ServerFinding.BufferBelowBacklog(id(3), "client-query-buffer-limit", 2000, 4000),
-                        new ServerFinding.ReplicaDropsWrites(id(3), id(0), 5000));
+                        new ReplicationFinding.BufferBelowBacklog(id(0), "client-output-buffer-limit", 3000, 4000),
+                        new ReplicationFinding.BufferBelowBacklog(id(3), "client-query-buffer-limit", 2000, 4000),
+                        new ReplicationFinding.ReplicaDropsWrites(id(3), id(0), 5000));
         assertThat(check("7.0.15", master, replica)).isEmpty();
         assertThat(check("6.2.14", replica, master)).isEmpty();
     }
@@ -93,7 +93,7 @@ class ReplicaSettingCheckTest {
     void aFailedRewriteIsARiskAndRefusesNoWrites() {
         String failed = "7.0.15\r\naof_last_write_status:ok\r\naof_last_bgrewrite_status:err\r\naof_enabled:";
         assertThat(check(failed + 1, Map.of(), Map.of()))
-                .containsExactly(new ServerFinding.AofRewriteFailed(id(0)), new ServerFinding.AofRewriteFailed(id(3)));
+                .containsExactly(new ServiceFinding.AofRewriteFailed(id(0)), new ServiceFinding.AofRewriteFailed(id(3)));
         assertThat(WriteCheck.refusals(facts(failed + 1), Map.of())).isEmpty();
         assertThat(check(failed + 0, Map.of(), Map.of())).isEmpty();
     }
@@ -104,7 +104,7 @@ class ReplicaSettingCheckTest {
         String info =
                 "7.0.15\r\naof_enabled:1\r\naof_rewrite_scheduled:1\r\naof_current_size:%d\r\ndb0:keys=%d,expires=0"
                         .formatted(aofBytes, keys);
-        assertThat(check(info, Map.of(), Map.of()).contains(new ServerFinding.AofMissing(id(0))))
+        assertThat(check(info, Map.of(), Map.of()).contains(new ServiceFinding.AofMissing(id(0))))
                 .isEqualTo(isFound);
         assertThat(WriteCheck.refusals(facts(info), Map.of())).isEmpty();
     }
@@ -134,8 +134,8 @@ class ReplicaSettingCheckTest {
                 .isEqualTo(
                         isFound
                                 ? List.of(
-                                        new ServerFinding.BacklogFillsMemory(id(0), backlog, limit),
-                                        new ServerFinding.BacklogFillsMemory(id(3), backlog, limit))
+                                        new ReplicationFinding.BacklogFillsMemory(id(0), backlog, limit),
+                                        new ReplicationFinding.BacklogFillsMemory(id(3), backlog, limit))
                                 : List.of());
     }
 
@@ -144,7 +144,7 @@ class ReplicaSettingCheckTest {
         Map<String, String> tooShort = Map.of("cluster-node-timeout", "499");
         Map<String, String> ofTests = Map.of("cluster-node-timeout", "500");
         assertThat(check("7.0.15", tooShort, tooShort))
-                .containsExactly(new ServerFinding.NodeTimeoutShort(List.of(id(0), id(3)), 499));
+                .containsExactly(new ConfigurationFinding.NodeTimeoutShort(List.of(id(0), id(3)), 499));
         assertThat(check("7.0.15", ofTests, ofTests)).isEmpty();
     }
 

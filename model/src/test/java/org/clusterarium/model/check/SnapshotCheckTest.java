@@ -36,8 +36,8 @@ class SnapshotCheckTest {
     @Test
     void aMasterThatWasKilledIsAnOutageBeforeAnyOtherNodeHasNoticed() {
         assertThat(check(snapshot(Sample.healthy(), Set.of(M2), ProcessState.KILLED)))
-                .contains(new Finding.NodeFailed(M2, List.of()), new Finding.SlotsOfFailedOwner(M2, SLOTS2))
-                .doesNotContain(new Finding.NotAsked(M2));
+                .contains(new MembershipFinding.NodeFailed(M2, List.of()), new SlotFinding.SlotsOfFailedOwner(M2, SLOTS2))
+                .doesNotContain(new MembershipFinding.NotAsked(M2));
     }
 
     @Test
@@ -55,7 +55,7 @@ class SnapshotCheckTest {
                 seen.views(),
                 Map.of(),
                 seen.sentinels()));
-        assertThat(findings).contains(new Finding.NotAsked(M2));
+        assertThat(findings).contains(new MembershipFinding.NotAsked(M2));
         assertThat(state(findings)).isEqualTo(HealthState.UNKNOWN);
     }
 
@@ -70,11 +70,11 @@ class SnapshotCheckTest {
 
         DeploymentSnapshot moving = askedLater(M2, after);
         assertThat(RivalOwners.of(moving).slots()).isEmpty();
-        assertThat(check(moving)).noneMatch(Finding.SlotsClaimedTwice.class::isInstance);
+        assertThat(check(moving)).noneMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
 
         DeploymentSnapshot split = askedLater(Sample.R2, Sample.failedOver());
         assertThat(RivalOwners.of(split).disputed()).isEqualTo(SLOTS2);
-        assertThat(check(split)).anyMatch(Finding.SlotsClaimedTwice.class::isInstance);
+        assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
     }
 
     private static DeploymentSnapshot askedLater(NodeId node, ClusterTopology view) {
@@ -91,13 +91,13 @@ class SnapshotCheckTest {
     @Test
     void withoutItsMasterAGroupTakesNoWrites() {
         List<Finding> findings = check(snapshot(PAIR, Set.of(M1), ProcessState.UNKNOWN));
-        assertThat(findings).contains(new Finding.NodeFailed(M1, List.of(R1)), new Finding.NoMaster(List.of(R1)));
+        assertThat(findings).contains(new MembershipFinding.NodeFailed(M1, List.of(R1)), new ServiceFinding.NoMaster(List.of(R1)));
         assertThat(state(findings)).isEqualTo(HealthState.OUTAGE);
     }
 
     @Test
     void whereAMasterHidesItsSettingsNoSentinelIsMissed() {
-        Finding missed = new ServerFinding.NoAutomaticFailover(M1);
+        Finding missed = new ReplicationFinding.NoAutomaticFailover(M1);
         assertThat(unwatched(Map.of("maxmemory", "0"))).contains(missed);
         assertThat(unwatched(Map.of())).doesNotContain(missed);
     }
@@ -115,7 +115,7 @@ class SnapshotCheckTest {
     @Test
     void aReplicaThatItsMasterHasLostIsDown() {
         List<Finding> findings = check(snapshot(PAIR, Set.of(R1), ProcessState.UNKNOWN));
-        assertThat(findings).contains(new Finding.NodeFailed(R1, List.of(M1)));
+        assertThat(findings).contains(new MembershipFinding.NodeFailed(R1, List.of(M1)));
         assertThat(state(findings)).isEqualTo(HealthState.AT_RISK);
     }
 
@@ -132,7 +132,7 @@ class SnapshotCheckTest {
                 new ClusterHealth(true, SlotSet.EMPTY, 2),
                 ProbeReport.NONE,
                 Map.of());
-        assertThat(check(cutOff)).contains(new Finding.ReplicaLinkDown(R1, M1), new Finding.MasterWithoutReplica(M1));
+        assertThat(check(cutOff)).contains(new ReplicationFinding.ReplicaLinkDown(R1, M1), new PlacementFinding.MasterWithoutReplica(M1));
     }
 
     @Test

@@ -50,11 +50,11 @@ class TroubledClustersTest {
     @Test
     void nodesWithOneAddressAreAnOutage() {
         assertThat(shared(Map.of(1, "10.0.0.9:7000", 4, "10.0.0.9:7000")))
-                .containsExactly(new Finding.AddressShared("10.0.0.9:7000", List.of(id(1), id(4))));
+                .containsExactly(new MembershipFinding.AddressShared("10.0.0.9:7000", List.of(id(1), id(4))));
         assertThat(shared(Map.of(0, "10.0.0.9:7000", 1, "10.0.0.9:7000", 2, "10.0.0.9:7000")))
-                .containsExactly(new Finding.AddressShared("10.0.0.9:7000", List.of(id(0), id(1), id(2))));
+                .containsExactly(new MembershipFinding.AddressShared("10.0.0.9:7000", List.of(id(0), id(1), id(2))));
         assertThat(shared(Map.of(1, "10.0.0.9:7000", 4, "10.0.0.9:7001"))).isEmpty();
-        assertThat(new Finding.AddressShared("10.0.0.9:7000", List.of()).state())
+        assertThat(new MembershipFinding.AddressShared("10.0.0.9:7000", List.of()).state())
                 .isEqualTo(HealthState.OUTAGE);
     }
 
@@ -65,19 +65,19 @@ class TroubledClustersTest {
                 .map(node -> node.at(new NodeAddress(node.address().host(), 6379, 0)))
                 .toList());
         assertThat(check(views(named, Set.of()), Map.of(), Map.of("cluster-preferred-endpoint-type", "hostname")))
-                .hasAtLeastOneElementOfType(Finding.AddressShared.class);
+                .hasAtLeastOneElementOfType(MembershipFinding.AddressShared.class);
         assertThat(ofKind(
-                        Finding.AddressShared.class,
+                        MembershipFinding.AddressShared.class,
                         check(views(named, Set.of()), Map.of(), Map.of("cluster-preferred-endpoint-type", "ip"))))
                 .allMatch(
-                        finding -> !((Finding.AddressShared) finding).address().startsWith("cache"));
+                        finding -> !((MembershipFinding.AddressShared) finding).address().startsWith("cache"));
     }
 
     @Test
     void anAddressThatAFailedNodeHadBeforeIsFree() {
         ClusterTopology replaced = Clusters.failed(at(HEALTHY, Map.of(1, "10.0.0.9:7000", 4, "10.0.0.9:7000")), id(4));
         assertThat(check(views(replaced, Set.of(id(4))), Map.of(), Map.of()))
-                .doesNotHaveAnyElementsOfTypes(Finding.AddressShared.class);
+                .doesNotHaveAnyElementsOfTypes(MembershipFinding.AddressShared.class);
     }
 
     /** A second after its death the others still call it connected, or suspect it one after the other. */
@@ -85,7 +85,7 @@ class TroubledClustersTest {
     void aMasterThatHasJustDiedIsAnOutageAndItsReplicaIsNamed() {
         NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         List<Finding> findings = check(views(HEALTHY, Set.of(id(0))), Map.of(id(3), lost), TIMEOUT);
-        assertThat(findings).containsExactly(new ServerFinding.MasterSilent(id(0), List.of(id(3)), 2, 24));
+        assertThat(findings).containsExactly(new MembershipFinding.MasterSilent(id(0), List.of(id(3)), 2, 24));
         assertThat(findings.getFirst().state()).isEqualTo(HealthState.OUTAGE);
     }
 
@@ -98,8 +98,8 @@ class TroubledClustersTest {
         NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         assertThat(check(views(suspected, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
                 .contains(
-                        new ServerFinding.MasterSilent(id(0), List.of(), 2, 0),
-                        new ServerFinding.MasterSilent(id(1), List.of(), 2, 0));
+                        new MembershipFinding.MasterSilent(id(0), List.of(), 2, 0),
+                        new MembershipFinding.MasterSilent(id(1), List.of(), 2, 0));
     }
 
     @Test
@@ -107,7 +107,7 @@ class TroubledClustersTest {
         NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
 
         assertThat(check(views(HEALTHY, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
-                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 2, 0));
+                .contains(new MembershipFinding.MasterSilent(id(0), List.of(), 2, 0));
     }
 
     @Test
@@ -115,14 +115,14 @@ class TroubledClustersTest {
         ClusterTopology suspected =
                 Clusters.change(Clusters.fresh(3, 0, 0), id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL));
         assertThat(check(views(suspected, Set.of(id(0))), Map.of(), Map.of()))
-                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 0, 0));
+                .contains(new MembershipFinding.MasterSilent(id(0), List.of(), 0, 0));
     }
 
     @Test
     void aDeadMasterWithoutReplicaIsAnOutageBeforeItIsSuspected() {
         ClusterTopology three = Clusters.fresh(3, 0, 0);
         assertThat(check(views(three, Set.of(id(0))), Map.of(), Map.of()))
-                .doesNotHaveAnyElementsOfTypes(ServerFinding.MasterSilent.class);
+                .doesNotHaveAnyElementsOfTypes(MembershipFinding.MasterSilent.class);
         ClusterTopology lost = Clusters.change(
                 three,
                 id(0),
@@ -139,7 +139,7 @@ class TroubledClustersTest {
                         node.slots(),
                         List.of()));
         assertThat(check(views(lost, Set.of(id(0))), Map.of(), Map.of()))
-                .contains(new ServerFinding.MasterSilent(id(0), List.of(), 0, 0));
+                .contains(new MembershipFinding.MasterSilent(id(0), List.of(), 0, 0));
     }
 
     @Test
@@ -148,7 +148,7 @@ class TroubledClustersTest {
                         views(HEALTHY, Set.of(id(0))),
                         Map.of(id(3), info("role:slave\r\nmaster_link_status:up\r\n")),
                         TIMEOUT))
-                .containsExactly(new Finding.NotAsked(id(0)));
+                .containsExactly(new MembershipFinding.NotAsked(id(0)));
     }
 
     @Test
@@ -159,7 +159,7 @@ class TroubledClustersTest {
                 id(1), new NodeFacts(9, 2_000, 0, 0, true),
                 id(4), new NodeFacts(9, 900, 3_000, 0, true));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of()))
-                .containsExactly(new ServerFinding.ReplicaTooSmall(id(3), id(0), 1_000, 2_000));
+                .containsExactly(new ReplicationFinding.ReplicaTooSmall(id(3), id(0), 1_000, 2_000));
     }
 
     @Test
@@ -175,9 +175,9 @@ class TroubledClustersTest {
         ClusterTopology grown = Clusters.fresh(3, 1, 1);
         NodeFacts refusing = NodeFacts.of(NodeInfo.parse("role:master\r\n"), true);
         assertThat(check(views(grown, Set.of()), Map.of(id(3), refusing), Map.of()))
-                .noneMatch(Finding.ClusterDown.class::isInstance);
+                .noneMatch(SlotFinding.ClusterDown.class::isInstance);
         assertThat(check(views(grown, Set.of()), Map.of(id(0), refusing), Map.of()))
-                .contains(new Finding.ClusterDown(List.of(id(0))));
+                .contains(new SlotFinding.ClusterDown(List.of(id(0))));
     }
 
     @Test
@@ -189,8 +189,8 @@ class TroubledClustersTest {
                 id(4), info("redis_version:8.6.3\r\nrole:slave\r\nmaster_link_status:up\r\n"));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of()))
                 .containsExactly(
-                        new ServerFinding.ReplicaTooOld(id(3), "Redis 7.0.15", id(0), "Redis 8.6.3"),
-                        new Finding.ConfigurationDiffers(
+                        new ReplicationFinding.ReplicaTooOld(id(3), "Redis 7.0.15", id(0), "Redis 8.6.3"),
+                        new ConfigurationFinding.ConfigurationDiffers(
                                 "version",
                                 Map.of("Redis 7.0.15", List.of(id(1), id(3)), "Redis 8.6.3", List.of(id(0), id(4)))));
     }
@@ -204,7 +204,7 @@ class TroubledClustersTest {
                         id(0), info("role:master\r\nsync_full:8\r\nclient_output_buffer_limit_disconnections:7\r\n"),
                         id(3), info("role:slave\r\nmaster_link_status:down\r\n")),
                 Map.of("client-output-buffer-limit", limits));
-        assertThat(HealthCheck.check(observation)).contains(new ServerFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
+        assertThat(HealthCheck.check(observation)).contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
         ClusterObservation older = observation(
                 views(HEALTHY, Set.of()),
                 Map.of(
@@ -215,7 +215,7 @@ class TroubledClustersTest {
                 Map.of("client-output-buffer-limit", limits));
         assertThat(HealthCheck.check(older))
                 .describedAs("redis 7.0 does not count how often it hung up")
-                .contains(new ServerFinding.CopyRepeats(id(3), id(0), 8, 0, 1 << 20));
+                .contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 8, 0, 1 << 20));
         String more = "replica 268435456 268435456 60";
         assertThat(fix(observation).steps())
                 .contains(
@@ -228,29 +228,29 @@ class TroubledClustersTest {
     void aCopyThatBeginsAnewBetweenTwoLooksDoesNotPass() {
         ClusterObservation first = copying(5, 1_000);
         List<Finding> copies = HealthCheck.check(first);
-        assertThat(copies).contains(new Finding.ReplicaCopies(id(3), id(0), 5, 1_000));
+        assertThat(copies).contains(new ReplicationFinding.ReplicaCopies(id(3), id(0), 5, 1_000));
 
         ClusterObservation goesOn = copying(5, 2_000);
         List<Finding> better = Progress.judge(HealthCheck.check(goesOn), first, goesOn);
-        assertThat(better).contains(new Finding.ReplicaCopies(id(3), id(0), 5, 2_000));
+        assertThat(better).contains(new ReplicationFinding.ReplicaCopies(id(3), id(0), 5, 2_000));
         assertThat(better)
-                .filteredOn(Finding.ReplicaCopies.class::isInstance)
+                .filteredOn(ReplicationFinding.ReplicaCopies.class::isInstance)
                 .allMatch(finding -> Progress.isImproving(finding, copies));
         assertThat(copies).noneMatch(finding -> Progress.isImproving(finding, copies));
 
         ClusterObservation anew = copying(6, 500);
         assertThat(Progress.judge(HealthCheck.check(anew), first, anew))
-                .contains(new ServerFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
+                .contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
     }
 
     @Test
     void onlyWhatGetsBetterIsLeftToItself() {
-        Finding far = new Finding.ReplicaLags(id(3), id(0), 900);
-        Finding near = new Finding.ReplicaLags(id(3), id(0), 100);
+        Finding far = new ReplicationFinding.ReplicaLags(id(3), id(0), 900);
+        Finding near = new ReplicationFinding.ReplicaLags(id(3), id(0), 100);
         assertThat(Progress.isImproving(near, List.of(far))).isTrue();
         assertThat(Progress.isImproving(far, List.of(near))).isFalse();
         assertThat(Progress.isImproving(far, List.of(far))).isFalse();
-        assertThat(Progress.isImproving(near, List.of(new Finding.ReplicaLags(id(4), id(1), 900))))
+        assertThat(Progress.isImproving(near, List.of(new ReplicationFinding.ReplicaLags(id(4), id(1), 900))))
                 .describedAs("another replica")
                 .isFalse();
         assertThat(Progress.isImproving(near, List.of())).isFalse();
@@ -259,7 +259,7 @@ class TroubledClustersTest {
     @Test
     void nodesThatAllHaveNewAddressesMeetAgain() {
         List<NodeView> moved = moved(Set.of(0, 1, 2, 3, 4, 5));
-        assertThat(check(moved, Map.of(), Map.of())).hasAtLeastOneElementOfType(Finding.AddressLost.class);
+        assertThat(check(moved, Map.of(), Map.of())).hasAtLeastOneElementOfType(MembershipFinding.AddressLost.class);
         assertThat(meetings(moved))
                 .containsExactly(
                         new PlanStep.Meet(id(0), id(1)),
@@ -293,7 +293,7 @@ class TroubledClustersTest {
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
         NodeFacts hiding = new NodeFacts(500, 0, 0, 0, true).closer(0, false, Set.of(), 0, 500, Optional.empty());
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
-        assertThat(HealthCheck.check(half)).contains(new ServerFinding.KeysHidden(id(4), 500));
+        assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
         ClusterObservation closed = observation(views(failedOver, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(fix(closed).steps())
@@ -396,7 +396,7 @@ class TroubledClustersTest {
     }
 
     private static List<Finding> shared(Map<Integer, String> addresses) {
-        return ofKind(Finding.AddressShared.class, check(views(at(HEALTHY, addresses), Set.of()), Map.of(), Map.of()));
+        return ofKind(MembershipFinding.AddressShared.class, check(views(at(HEALTHY, addresses), Set.of()), Map.of(), Map.of()));
     }
 
     private static List<Finding> ofKind(Class<?> kind, List<Finding> findings) {

@@ -8,6 +8,9 @@ import static org.clusterarium.model.Sample.R1;
 import static org.clusterarium.model.Sample.R2;
 import static org.clusterarium.model.Sample.R3;
 
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class IncidentTrackerTest {
     private static final long SECOND = 1_000_000;
     private static final long HALF = SECOND / 2;
-    private static final Finding RISK = new Finding.ReplicasOnHostOfMaster(M1, "db1");
+    private static final Finding RISK = new PlacementFinding.ReplicasOnHostOfMaster(M1, "db1");
 
     private final IncidentTracker tracker = new IncidentTracker();
     private final Map<NodeId, Long> answered = new HashMap<>();
@@ -214,7 +217,7 @@ class IncidentTrackerTest {
     void anOutageFromBeforeTheStartIsAnIncident() {
         flag(M2);
         dead = Set.of(M2);
-        findings = List.of(new Finding.SlotsOfFailedOwner(M2, Sample.SLOTS2));
+        findings = List.of(new SlotFinding.SlotsOfFailedOwner(M2, Sample.SLOTS2));
         poll(4);
 
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
@@ -222,7 +225,7 @@ class IncidentTrackerTest {
 
     @Test
     void twoMastersAreAnOutageInWhichNoWriteIsRefused() {
-        findings = List.of(new Finding.SplitMasters(List.of(M1, R1)));
+        findings = List.of(new ReplicationFinding.SplitMasters(List.of(M1, R1)));
         poll(4);
         findings = List.of();
         poll(10);

@@ -2,6 +2,7 @@ package org.clusterarium.model.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.MembershipFinding;
 import java.util.List;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
@@ -42,8 +43,8 @@ class AnnouncedHostTest {
                 new NodeView(VALKEY, ClusterNodesParser.parse(SEEN_BY_VALKEY)),
                 new NodeView(REDIS, ClusterNodesParser.parse(SEEN_BY_REDIS)));
         assertThat(Clusters.check(views, node -> "host"))
-                .contains(new Finding.NoRedirects(REDIS, List.of(VALKEY)))
-                .noneMatch(finding -> finding instanceof Finding.Ghost);
+                .contains(new MembershipFinding.NoRedirects(REDIS, List.of(VALKEY)))
+                .noneMatch(finding -> finding instanceof MembershipFinding.Ghost);
         assertThat(Membership.of(views).isMember(REDIS)).isTrue();
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -90,11 +91,11 @@ class CreatePlannerTest {
     void whatAPersonShouldKnowIsAWarning() {
         assertThat(findings(1, 1, 1, 1, 1, 1, 1))
                 .hasSize(4)
-                .contains(new Finding.MajorityOnOneHost("h1", 3, 3))
-                .hasAtLeastOneElementOfType(Finding.ReplicasOnHostOfMaster.class);
+                .contains(new PlacementFinding.MajorityOnOneHost("h1", 3, 3))
+                .hasAtLeastOneElementOfType(PlacementFinding.ReplicasOnHostOfMaster.class);
         assertThat(findings(1, 1, 2, 3, 1, 2, 3)).isEmpty();
-        assertThat(findings(0, 1, 2, 3)).hasOnlyElementsOfType(Finding.MasterWithoutReplica.class);
-        assertThat(findings(0, 1, 2, 1, 2)).contains(new Finding.MajorityOnOneHost("h1", 2, 4));
+        assertThat(findings(0, 1, 2, 3)).hasOnlyElementsOfType(PlacementFinding.MasterWithoutReplica.class);
+        assertThat(findings(0, 1, 2, 1, 2)).contains(new PlacementFinding.MajorityOnOneHost("h1", 2, 4));
     }
 
     @Test

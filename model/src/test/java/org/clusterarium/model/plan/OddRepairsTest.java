@@ -3,6 +3,7 @@ package org.clusterarium.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.model.plan.Clusters.id;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -301,7 +302,7 @@ class OddRepairsTest {
         Map<Integer, Map<NodeId, Long>> held = new TreeMap<>();
         SOME.stream().forEach(slot -> held.put(slot, Map.of(id(0), 5L, id(1), 2L)));
         SlotHoldings holdings = new SlotHoldings(held);
-        assertThat(FixPlanner.strayKeys(observation, holdings)).containsExactly(new Finding.StrayKeys(id(1), SOME, 6));
+        assertThat(FixPlanner.strayKeys(observation, holdings)).containsExactly(new SlotFinding.StrayKeys(id(1), SOME, 6));
         assertThat(FixPlanner.plan(new FixRequest(observation, holdings, Set.of()))
                         .plan()
                         .steps())

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.clusterarium.model.plan.Clusters.id;
 
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +131,7 @@ class OutsideClusterTest {
                 List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
         assertThat(Clusters.check(List.of(new NodeView(MASTER, split)), hosts))
                 .containsExactly(
-                        new Finding.MasterWithoutReplica(MASTER), new Finding.SeveralMasters(List.of(MASTER, id(1))));
+                        new PlacementFinding.MasterWithoutReplica(MASTER), new ReplicationFinding.SeveralMasters(List.of(MASTER, id(1))));
     }
 
     /** INFO of a master that hung, and of the replica that took its place; the old one may have been restarted since. */
@@ -137,11 +139,11 @@ class OutsideClusterTest {
     void anOldMasterBesideItsSuccessorIsAnError() {
         String none = "0".repeat(40);
         assertThat(ofMasters("old", none, "new", "old"))
-                .containsExactly(new Finding.SplitMasters(List.of(MASTER, id(1))));
+                .containsExactly(new ReplicationFinding.SplitMasters(List.of(MASTER, id(1))));
         assertThat(ofMasters("restarted", "old", "new", "old"))
-                .containsExactly(new Finding.SplitMasters(List.of(MASTER, id(1))));
+                .containsExactly(new ReplicationFinding.SplitMasters(List.of(MASTER, id(1))));
         assertThat(ofMasters("one", none, "other", none))
-                .containsExactly(new Finding.SeveralMasters(List.of(MASTER, id(1))));
+                .containsExactly(new ReplicationFinding.SeveralMasters(List.of(MASTER, id(1))));
     }
 
     private static List<Finding> ofMasters(String... ids) {
@@ -156,7 +158,7 @@ class OutsideClusterTest {
         return HealthCheck.check(new ClusterObservation(
                         List.of(new NodeView(MASTER, both)), Map.of(), facts, Map.of(), Map.of()))
                 .stream()
-                .filter(finding -> !(finding instanceof Finding.MasterWithoutReplica))
+                .filter(finding -> !(finding instanceof PlacementFinding.MasterWithoutReplica))
                 .toList();
     }
 

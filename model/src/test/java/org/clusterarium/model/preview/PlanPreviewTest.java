@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.clusterarium.model.plan.Clusters.id;
 
+import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ class PlanPreviewTest {
         assertThat(preview.movedKeys()).isEqualTo(OptionalLong.empty());
         assertThat(preview.movedBytes()).isEqualTo(OptionalLong.empty());
         assertThat(preview.nodes().stream().filter(NodeChange::isChanged)).hasSize(4);
-        assertThat(preview.risks()).containsExactly(new Risk.Placement(new Finding.MasterWithoutReplica(id(3))));
+        assertThat(preview.risks()).containsExactly(new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(3))));
     }
 
     @Test
@@ -252,9 +253,9 @@ class PlanPreviewTest {
                         "10.0.0.2",
                         List.of(id(2), id(4)),
                         List.of(
-                                new Finding.MajorityOnOneHost("10.0.0.0", 2, 3),
-                                new Finding.MasterWithoutReplica(id(5)),
-                                new Finding.MasterWithoutReplica(id(1)))));
+                                new PlacementFinding.MajorityOnOneHost("10.0.0.0", 2, 3),
+                                new PlacementFinding.MasterWithoutReplica(id(5)),
+                                new PlacementFinding.MasterWithoutReplica(id(1)))));
 
         ClusterPicture spare = ClusterPicture.of(Clusters.fresh(5, 0, 2));
         Plan nodes = MaintenancePlanner.nodeByNode(spare, List.of("10.0.0.2"), true);
@@ -305,7 +306,7 @@ class PlanPreviewTest {
         Plan away = ReplicatePlanner.plan(picture, id(3), Optional.of(id(1)));
         assertThat(PlanPreview.of(away, picture, MoveRates.DEFAULT).risks())
                 .contains(
-                        new Risk.Placement(new Finding.MasterWithoutReplica(id(0))),
+                        new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(0))),
                         new Risk.FullCopy(id(3), id(1), 0));
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.test.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.clusterarium.model.check.Finding;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
@@ -60,6 +61,11 @@ class ArchitectureTest {
                 PackageRules.ignorantOf(
                         ROOT + "views..", ROOT + "simulator..", ROOT + "embeddednode..", ROOT + "app.."),
                 PackageRules.ignorantOf(ROOT + "simulator..", ROOT + "views..", ROOT + "app..", "javafx.."),
+                PackageRules.ignorantOf(
+                        ROOT + "app.engine..", ROOT + "app.cli..", ROOT + "app.window..", ROOT + "app.collector.."),
+                PackageRules.ignorantOf(ROOT + "app.window..", ROOT + "app.cli.."),
+                PackageRules.ignorantOf(ROOT + "app.cli..", ROOT + "app.window.."),
+                PackageRules.createdOnlyIn(Finding.class, ROOT + "model..", ROOT + "screenshots.."),
                 PackageRules.onlyUsedIn("io.lettuce..", ROOT + "app..", ROOT + "simulator.workload.."),
                 PackageRules.onlyUsedIn(
                         "io.netty..",

@@ -88,6 +88,17 @@ final class PackageRules {
                 .because("one place knows each library");
     }
 
+    /** Only classes of these packages call a constructor of the type or of a subtype. */
+    static ArchRule createdOnlyIn(Class<?> type, String... packages) {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(packages)
+                .should()
+                .callConstructorWhere(
+                        JavaAccess.Predicates.targetOwner(JavaClass.Predicates.assignableTo(type)))
+                .because("a front door that judges by itself gives another verdict than the others");
+    }
+
     /** View models know properties and collections of JavaFX, no scene graph and no toolkit. */
     static ArchRule viewModelsWithoutToolkit(String packages) {
         return noClasses()

@@ -49,6 +49,18 @@ class SizeRatchetTest {
     }
 
     @Test
+    void onlyATableWithAWrittenReasonMayBeLonger(@TempDir Path folder) throws IOException {
+        String reason = "// One table, because readers look up each command here.\n";
+        String lines = "x++;\n".repeat(SourceRules.MAX_METHOD_LINES);
+        String table = "switch (x) { default:\n" + lines + "}";
+        String sample = "class Sample { int x; void grow() {\n%s} }";
+
+        assertThat(violations(folder, sample.formatted(reason + table))).isEmpty();
+        assertThat(violations(folder, sample.formatted(table))).hasSize(1);
+        assertThat(violations(folder, sample.formatted(reason + lines))).hasSize(1);
+    }
+
+    @Test
     void aGreedyConstructorIsRejected(@TempDir Path folder) throws IOException {
         assertThat(violations(
                         folder, "class Sample { Sample(int a, int b, int c, int d, int e, int f, int g, int h) {} }"))

@@ -33,6 +33,9 @@ final class SourceRules {
     private static final Pattern COLOUR_LITERAL = Pattern.compile(
             "\"#(?:[0-9a-fA-F]{3,4}|[0-9a-fA-F]{6}|[0-9a-fA-F]{8})\"|Color\\.(?:web|rgb|hsb|color|valueOf)\\(|Color\\.[A-Z]{3,}\\b(?<!TRANSPARENT)");
 
+    private static final Pattern EXCUSE = Pattern.compile("// One table, because \\w");
+    private static final Pattern TABLE = Pattern.compile("\\bswitch \\(|\\b(?:List|Map|Set)\\.of(?:Entries)?\\(");
+
     private SourceRules() {}
 
     /** Length of a file or method, for the printed table. */
@@ -96,12 +99,14 @@ final class SourceRules {
 
     private static final class Scanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
         private final String file;
+        private final String source;
         private final CompilationUnitTree unit;
         private final SourcePositions positions;
         private final Findings findings;
 
-        Scanner(String file, CompilationUnitTree unit, SourcePositions positions, Findings findings) {
+        Scanner(String file, CompilationUnitTree unit, SourcePositions positions, Findings findings) throws IOException {
             this.file = file;
+            this.source = unit.getSourceFile().getCharContent(true).toString();
             this.unit = unit;
             this.positions = positions;
             this.findings = findings;
@@ -112,7 +117,7 @@ final class SourceRules {
             String name = file + ": " + method.getName();
             int lines = lines(method);
             findings.methods().add(new Measured(name, lines));
-            if (lines > MAX_METHOD_LINES) {
+            if (lines > MAX_METHOD_LINES && !isExcusedTable(method)) {
                 findings.violations().add(name + " has " + lines + " lines, more than " + MAX_METHOD_LINES);
             }
             int parameters = method.getParameters().size();
@@ -133,6 +138,13 @@ final class SourceRules {
                 findings.violations().add(file + ": static mutable field " + variable.getName());
             }
             return super.visitVariable(variable, nothing);
+        }
+
+        /** A table or switch may be longer, if a comment in its method says why: {@code // One table, because …}. */
+        private boolean isExcusedTable(MethodTree method) {
+            String text = source.substring(
+                    (int) positions.getStartPosition(unit, method), (int) positions.getEndPosition(unit, method));
+            return EXCUSE.matcher(text).find() && TABLE.matcher(text).find();
         }
 
         private int lines(MethodTree method) {

@@ -1,12 +1,16 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -29,21 +33,21 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
      */
     static Optional<FindingAction> of(Finding finding, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
         return switch (finding) {
-            case Finding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
-            case ServerFinding.MasterSilent f -> failOver(f.master(), cluster);
+            case SlotFinding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
+            case MembershipFinding.MasterSilent f -> failOver(f.master(), cluster);
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
-            case Finding.NoMaster f -> replaceMaster(f.servers(), cluster);
-            case Finding.SplitMasters f -> follow(f.masters(), cluster, keys);
-            case Finding.SeveralMasters f -> follow(f.masters(), cluster, keys);
+            case ServiceFinding.NoMaster f -> replaceMaster(f.servers(), cluster);
+            case ReplicationFinding.SplitMasters f -> follow(f.masters(), cluster, keys);
+            case ReplicationFinding.SeveralMasters f -> follow(f.masters(), cluster, keys);
             case SentinelFinding.NoFitReplica f -> open(WizardKind.ADD_NODE, Optional.empty());
             // that table shows which Sentinel differs, and lets them forget dead servers
             case SentinelFinding f -> show("sentinels");
-            case Finding.MemoryFull f -> show("configuration");
-            case Finding.SlowNode f -> show("slowlog");
-            case Finding.SlotsUneven f -> open(WizardKind.REBALANCE, Optional.empty());
-            case Finding.OneHost f -> open(WizardKind.ADD_NODE, Optional.empty());
-            case ServerFinding.FewMasters f -> open(WizardKind.ADD_NODE, Optional.empty());
-            case Finding.ReplicasOnHostOfMaster f ->
+            case ServiceFinding.MemoryFull f -> show("configuration");
+            case MembershipFinding.SlowNode f -> show("slowlog");
+            case PlacementFinding.SlotsUneven f -> open(WizardKind.REBALANCE, Optional.empty());
+            case PlacementFinding.OneHost f -> open(WizardKind.ADD_NODE, Optional.empty());
+            case PlacementFinding.FewMasters f -> open(WizardKind.ADD_NODE, Optional.empty());
+            case PlacementFinding.ReplicasOnHostOfMaster f ->
                 moveReplica(
                         cluster.replicasOf(f.master()).stream()
                                 .map(ClusterNode::id)

@@ -1,5 +1,8 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -15,7 +18,6 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -69,7 +71,7 @@ public final class HealthWords {
 
     /** That clients cannot write, or that no failover is possible, matters more than any other risk. */
     private static boolean isUrgent(Finding finding) {
-        return finding instanceof ServerFinding.ReadOnly
+        return finding instanceof ServiceFinding.ReadOnly
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;
     }
@@ -114,7 +116,7 @@ public final class HealthWords {
         FindingWords words = findings(names::of);
         // a master that hangs also holds up those that move keys to it
         boolean hasSilentMaster =
-                standing.health().findings().stream().anyMatch(ServerFinding.MasterSilent.class::isInstance);
+                standing.health().findings().stream().anyMatch(MembershipFinding.MasterSilent.class::isInstance);
         Map<Class<?>, List<Finding>> kinds = standing.health().findings().stream()
                 .filter(finding -> !hasSilentMaster || finding.area() != Area.SERVICE)
                 .filter(finding -> finding.state() != HealthState.HEALTHY)
@@ -147,9 +149,9 @@ public final class HealthWords {
     private String withShare(String brief, List<Finding> alike, HealthVerdict standing, ClusterTopology topology) {
         Finding first = alike.getFirst();
         boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
-                || first instanceof Finding.SlotsOfFailedOwner
-                || first instanceof ServerFinding.MasterSilent;
-        boolean isDown = standing.health().findings().stream().anyMatch(Finding.ClusterDown.class::isInstance);
+                || first instanceof SlotFinding.SlotsOfFailedOwner
+                || first instanceof MembershipFinding.MasterSilent;
+        boolean isDown = standing.health().findings().stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
         int slots = Evidence.nodes(alike).stream()
                 .mapToInt(master -> topology.slotsOf(master).size())
                 .sum();

@@ -1,5 +1,7 @@
 package org.clusterarium.views.doctor;
 
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,9 +93,9 @@ final class ReportWriter {
     /** The card about the slots of a failed master also says that it is down. */
     private static List<Finding> withoutRepetition(List<Finding> all) {
         return all.stream()
-                .filter(finding -> !(finding instanceof Finding.NodeFailed down)
+                .filter(finding -> !(finding instanceof MembershipFinding.NodeFailed down)
                         || all.stream()
-                                .noneMatch(other -> other instanceof Finding.SlotsOfFailedOwner lost
+                                .noneMatch(other -> other instanceof SlotFinding.SlotsOfFailedOwner lost
                                         && lost.owner().equals(down.node())))
                 .toList();
     }
@@ -136,11 +138,11 @@ final class ReportWriter {
             return List.of(texts.get("evidence.last", health.time(last)));
         }
         return switch (finding) {
-            case Finding.ViewsDisagree f ->
+            case SlotFinding.ViewsDisagree f ->
                 f.groups().stream()
                         .map(group -> texts.get("evidence.group", group.size(), words.nodes(group)))
                         .toList();
-            case Finding.NotKnownToAll f -> List.of(texts.get("evidence.knownBy", words.nodes(f.knownBy())));
+            case MembershipFinding.NotKnownToAll f -> List.of(texts.get("evidence.knownBy", words.nodes(f.knownBy())));
             default -> List.of();
         };
     }

@@ -1,9 +1,9 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.check.ServiceFinding;
 import java.util.HashMap;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -52,12 +52,12 @@ enum Refusal {
 
     private static void add(Finding finding, Map<NodeId, Refusal> all) {
         switch (finding) {
-            case Finding.MemoryFull it -> all.putIfAbsent(it.master(), MEMORY);
-            case Finding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
-            case Finding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
-            case Finding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
-            case ServerFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);
-            case ServerFinding.WritesDenied it -> it.masters().forEach(master -> all.putIfAbsent(master, READ_ONLY));
+            case ServiceFinding.MemoryFull it -> all.putIfAbsent(it.master(), MEMORY);
+            case ServiceFinding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
+            case ServiceFinding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
+            case ServiceFinding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
+            case ServiceFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);
+            case ServiceFinding.WritesDenied it -> it.masters().forEach(master -> all.putIfAbsent(master, READ_ONLY));
             default -> {}
         }
     }

@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.check.ReplicationFinding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +160,7 @@ final class ServerActors {
     private boolean isSplit(ClusterNode node) {
         return Light.isSplit(snapshot)
                 || moment.findings().stream()
-                        .anyMatch(finding -> finding instanceof Finding.SplitMasters split
+                        .anyMatch(finding -> finding instanceof ReplicationFinding.SplitMasters split
                                 && split.masters().contains(node.id()));
     }
 

@@ -1,5 +1,11 @@
 package org.clusterarium.views.words;
 
+import org.clusterarium.model.check.ConfigurationFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +20,6 @@ import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -87,9 +92,9 @@ public final class FindingWords {
     /** What is so in a few words, for a line that has room for two such reasons; only frequent reasons have them. */
     public Optional<String> brief(List<Finding> alike, List<Finding> all) {
         // with full coverage, a master that is down stops the keys of all masters
-        boolean stopsAll = alike.get(0) instanceof Finding.SlotsOfFailedOwner
-                && all.stream().anyMatch(Finding.ClusterDown.class::isInstance);
-        boolean stopsWrites = alike.get(0) instanceof Finding.DiskRefused disk && disk.refusesWrites();
+        boolean stopsAll = alike.get(0) instanceof SlotFinding.SlotsOfFailedOwner
+                && all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
+        boolean stopsWrites = alike.get(0) instanceof ServiceFinding.DiskRefused disk && disk.refusesWrites();
         String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : stopsWrites ? ".brief.outage" : ".brief");
         List<NodeId> named = Evidence.nodes(alike).stream()
                 .sorted(Comparator.comparing(names))
@@ -130,11 +135,11 @@ public final class FindingWords {
     /** Findings with equal ones are told together. */
     private static Object likeness(Finding finding) {
         return switch (finding) {
-            case Finding.SlotOpen(NodeId node, OpenSlot open) -> List.of(node, open.direction(), open.peer());
-            case Finding.MasterWithoutReplica f -> f.getClass();
-            case Finding.NodeFailed f -> f.getClass();
-            case Finding.NotAsked f -> f.getClass();
-            case Finding.ReplicasOnHostOfMaster f -> List.of(f.getClass(), f.host());
+            case SlotFinding.SlotOpen(NodeId node, OpenSlot open) -> List.of(node, open.direction(), open.peer());
+            case PlacementFinding.MasterWithoutReplica f -> f.getClass();
+            case MembershipFinding.NodeFailed f -> f.getClass();
+            case MembershipFinding.NotAsked f -> f.getClass();
+            case PlacementFinding.ReplicasOnHostOfMaster f -> List.of(f.getClass(), f.host());
             default -> finding;
         };
     }
@@ -142,9 +147,9 @@ public final class FindingWords {
     private String many(List<Finding> alike) {
         Finding first = alike.get(0);
         Object[] arguments = arguments(first);
-        if (first instanceof Finding.SlotOpen) {
+        if (first instanceof SlotFinding.SlotOpen) {
             arguments[1] = slots(SlotSet.ofSlots(alike.stream()
-                    .map(finding -> ((Finding.SlotOpen) finding).slot().slot())
+                    .map(finding -> ((SlotFinding.SlotOpen) finding).slot().slot())
                     .toList()));
         } else {
             arguments[0] = nodes(Evidence.nodes(alike));
@@ -155,7 +160,7 @@ public final class FindingWords {
     /** Why it matters. */
     public String why(Finding finding) {
         String variant = "";
-        if (finding instanceof Finding.ConfigurationDiffers f) {
+        if (finding instanceof ConfigurationFinding.ConfigurationDiffers f) {
             variant = f.parameter().startsWith(MEMORY)
                     ? ".memory"
                     : ConfigurationCheck.needsRestart(f.parameter()) ? ".restart" : "";
@@ -173,10 +178,10 @@ public final class FindingWords {
         if (improves) {
             return texts.get("help.WAIT");
         }
-        if (finding instanceof Finding.ConfigurationDiffers f && ConfigurationCheck.needsRestart(f.parameter())) {
+        if (finding instanceof ConfigurationFinding.ConfigurationDiffers f && ConfigurationCheck.needsRestart(f.parameter())) {
             return texts.get("ConfigurationDiffers.help.restart");
         }
-        if (finding instanceof Finding.ReplicaOfNoMaster) {
+        if (finding instanceof PlacementFinding.ReplicaOfNoMaster) {
             return texts.get("ReplicaOfNoMaster.help");
         }
         return switch (finding.remedy()) {
@@ -212,59 +217,12 @@ public final class FindingWords {
     /** Nodes that share an address are named by their ids. */
     private Object[] arguments(Finding finding) {
         return switch (finding) {
-            case Finding.SlotsWithoutOwner f -> of(slots(f.slots()));
-            case Finding.SlotsOfFailedOwner f -> of(slots(f.slots()), node(f.owner()));
-            case Finding.SlotsOfLostOwner f -> of(slots(f.slots()), node(f.owner()));
-            case Finding.StrayKeys f -> of(node(f.node()), f.keys(), slots(f.slots()));
-            case Finding.ClusterDown f -> of(nodes(f.nodes()));
-            case Finding.SlotsClaimedTwice f -> of(slots(f.slots()), nodes(f.owners()));
-            case Finding.SlotsDisputed f -> of(slots(f.slots()), nodes(f.owners()));
-            case Finding.OfOpenSlot f -> open(f.node(), f.slot());
-            case Finding.ViewsDisagree f -> of(f.groups().size());
-            case Finding.NoMajority f -> of(nodes(f.lost()), f.masters());
-            case Finding.NodeFailed f ->
-                of(node(f.node()), witnesses(f.seenBy()), f.seenBy().size());
-            case Finding.NodeSuspected f -> of(node(f.node()), nodes(f.seenBy()));
-            case Finding.NotAsked f -> of(node(f.node()));
-            case Finding.NotKnownToAll f -> of(node(f.node()), nodes(f.unknownTo()));
-            case Finding.AddressLost f -> of(node(f.node()), nodes(f.lostBy()));
-            case Finding.Ghost f -> of(node(f.node()), nodes(f.knownBy()));
-            case Finding.InHandshake f -> of(f.address().hostAndPort(), nodes(f.seenBy()));
-            case Finding.NoRedirects f -> of(node(f.node()), nodes(f.from()));
-            case Finding.LinkDown f -> of(node(f.from()), nodes(f.to()));
-            case Finding.EpochCollision f -> of(nodes(f.masters()), Long.toString(f.epoch()));
-            case Finding.EpochsDiffer f -> of(Long.toString(f.lowest()), Long.toString(f.highest()), nodes(f.behind()));
-            case Finding.ReplicaOfNoMaster f -> of(node(f.replica()), node(f.master()));
-            case Finding.MasterWithoutReplica f -> of(node(f.master()));
-            case Finding.ReplicasOnHostOfMaster f -> of(node(f.master()), f.host());
-            case Finding.SeveralMasters f -> of(nodes(f.masters()));
-            case Finding.SplitMasters f -> of(nodes(f.masters()));
-            case Finding.ReplicaBesideMaster f -> of(node(f.replica()), f.host(), node(f.master()));
-            case Finding.ReplicasShareHost f -> of(nodes(f.replicas()), f.host(), node(f.master()));
-            case Finding.MajorityOnOneHost f -> of(f.masters(), f.allMasters(), f.host());
-            case Finding.ReplicaLinkDown f -> of(node(f.replica()), node(f.master()));
-            case Finding.ReplicaCopies f -> of(node(f.replica()), node(f.master()));
-            case Finding.AddressShared f -> of(ids(f.nodes()), f.address());
-            case Finding.OperationUnfinished f -> of(f.operation(), f.isUnderWay() ? 1 : 0);
-            case ServerFinding f -> ofReplicas(f);
-            case Finding.ReplicaRefusesWrites f ->
-                of(node(f.replica()), node(f.master()), quantities.count(f.errors()));
-            case Finding.DiskRefused f -> of(node(f.node()), f.refusesWrites() ? 1 : 0);
-            case Finding.TooFewReplicas f -> of(node(f.master()));
-            case Finding.MemoryFull f -> of(node(f.master()), quantities.bytes(f.usedBytes()));
-            case Finding.MemoryAlmostFull f ->
-                of(node(f.master()), quantities.bytes(f.usedBytes()), quantities.bytes(f.maxMemoryBytes()));
-            case Finding.ClientsPaused f -> of(node(f.master()));
-            case Finding.NoMaster f -> of(nodes(f.servers()));
-            case Finding.OneHost f -> of(f.host());
-            case Finding.ReplicaLags f -> of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
-            case Finding.OutsiderCopies f -> of(node(f.master()), f.outsider().hostAndPort());
-            case Finding.ConfigurationDiffers f -> of(f.parameter(), settings(f));
-            case Finding.SlotsUneven f ->
-                of(node(f.master()), quantities.count(f.owned()), quantities.count(f.share()));
-            case Finding.NothingSaved f -> of(nodes(f.nodes()));
-            case Finding.SlowNode f -> of(node(f.node()), quantities.duration(f.millis()));
-            case Finding.NoMemoryLimit f -> of(nodes(f.nodes()));
+            case SlotFinding f -> ofSlot(f);
+            case MembershipFinding f -> ofMembership(f);
+            case ReplicationFinding f -> ofReplication(f);
+            case PlacementFinding f -> ofPlacement(f);
+            case ServiceFinding f -> ofService(f);
+            case ConfigurationFinding f -> ofConfiguration(f);
             case SentinelFinding f -> ofSentinels(f);
         };
     }
@@ -273,57 +231,134 @@ public final class FindingWords {
         return listed(nodes.stream().map(NodeId::shortForm).toList());
     }
 
-    private Object[] ofReplicas(ServerFinding finding) {
+    private Object[] ofSlot(SlotFinding finding) {
         return switch (finding) {
-            case ServerFinding.MasterSilent f ->
+            case SlotFinding.ReplicaEpochOld f ->
+                of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
+            case SlotFinding.ImportRepeats f ->
+                of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), client(f.node()), f.task());
+            case SlotFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
+            case SlotFinding.SlotsWithoutOwner f -> of(slots(f.slots()));
+            case SlotFinding.SlotsOfFailedOwner f -> of(slots(f.slots()), node(f.owner()));
+            case SlotFinding.SlotsOfLostOwner f -> of(slots(f.slots()), node(f.owner()));
+            case SlotFinding.StrayKeys f -> of(node(f.node()), f.keys(), slots(f.slots()));
+            case SlotFinding.ClusterDown f -> of(nodes(f.nodes()));
+            case SlotFinding.SlotsClaimedTwice f -> of(slots(f.slots()), nodes(f.owners()));
+            case SlotFinding.SlotsDisputed f -> of(slots(f.slots()), nodes(f.owners()));
+            case SlotFinding.OfOpenSlot f -> open(f.node(), f.slot());
+            case SlotFinding.ViewsDisagree f -> of(f.groups().size());
+            case SlotFinding.EpochCollision f -> of(nodes(f.masters()), Long.toString(f.epoch()));
+            case SlotFinding.EpochsDiffer f -> of(Long.toString(f.lowest()), Long.toString(f.highest()), nodes(f.behind()));
+        };
+    }
+
+    private Object[] ofMembership(MembershipFinding finding) {
+        return switch (finding) {
+            case MembershipFinding.MasterSilent f ->
                 of(node(f.master()), f.seconds(), f.replicas().size(), nodes(f.replicas()), f.withinSeconds());
-            case ServerFinding.CopyRepeats f ->
+            case MembershipFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
+            case MembershipFinding.NetworkCut f -> of(f.hosts());
+            case MembershipFinding.HostnamesMissing f -> of(nodes(f.nodes()));
+            case MembershipFinding.NoMajority f -> of(nodes(f.lost()), f.masters());
+            case MembershipFinding.NodeFailed f ->
+                of(node(f.node()), witnesses(f.seenBy()), f.seenBy().size());
+            case MembershipFinding.NodeSuspected f -> of(node(f.node()), nodes(f.seenBy()));
+            case MembershipFinding.NotAsked f -> of(node(f.node()));
+            case MembershipFinding.NotKnownToAll f -> of(node(f.node()), nodes(f.unknownTo()));
+            case MembershipFinding.AddressLost f -> of(node(f.node()), nodes(f.lostBy()));
+            case MembershipFinding.Ghost f -> of(node(f.node()), nodes(f.knownBy()));
+            case MembershipFinding.InHandshake f -> of(f.address().hostAndPort(), nodes(f.seenBy()));
+            case MembershipFinding.NoRedirects f -> of(node(f.node()), nodes(f.from()));
+            case MembershipFinding.LinkDown f -> of(node(f.from()), nodes(f.to()));
+            case MembershipFinding.AddressShared f -> of(ids(f.nodes()), f.address());
+            case MembershipFinding.SlowNode f -> of(node(f.node()), quantities.duration(f.millis()));
+        };
+    }
+
+    private Object[] ofReplication(ReplicationFinding finding) {
+        return switch (finding) {
+            case ReplicationFinding.CopyRepeats f ->
                 of(
                         node(f.replica()),
                         node(f.master()),
                         quantities.count(f.copies()),
                         f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
                         quantities.bytes(f.bufferBytes()));
-            case ServerFinding.NoAutomaticFailover f -> of(node(f.master()));
-            case ServerFinding.RefusesCommands f -> of(node(f.node()), f.error());
-            case ServerFinding.FiguresHidden f -> of(nodes(f.nodes()));
-            case ServerFinding.FewMasters f -> of(f.masters());
-            case ServerFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
-            case ServerFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
-            case ServerFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
-            case ServerFinding.ReadOnly f -> of(nodes(f.masters()));
-            case ServerFinding.WritesDenied f -> of(nodes(f.masters()));
-            case ServerFinding.ReplicaLoginRefused f -> of(node(f.node()), nodes(f.refusedBy()));
-            case ServerFinding.ReplicaDropsWrites f ->
+            case ReplicationFinding.NoAutomaticFailover f -> of(node(f.master()));
+            case ReplicationFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
+            case ReplicationFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
+            case ReplicationFinding.ReplicaLoginRefused f -> of(node(f.node()), nodes(f.refusedBy()));
+            case ReplicationFinding.ReplicaDropsWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
-            case ServerFinding.BufferBelowBacklog f ->
+            case ReplicationFinding.BufferBelowBacklog f ->
                 of(node(f.node()), f.option(), quantities.bytes(f.limitBytes()), quantities.bytes(f.backlogBytes()));
-            case ServerFinding.ReplicaEmptied f -> of(node(f.replica()), node(f.master()));
-            case ServerFinding.ReplicaEpochOld f ->
-                of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
-            case ServerFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
-            case ServerFinding.AofRewriteFailed f -> of(node(f.node()));
-            case ServerFinding.NetworkCut f -> of(f.hosts());
-            case ServerFinding.AofMissing f -> of(node(f.node()));
-            case ServerFinding.BacklogFillsMemory f ->
+            case ReplicationFinding.ReplicaEmptied f -> of(node(f.replica()), node(f.master()));
+            case ReplicationFinding.BacklogFillsMemory f ->
                 of(node(f.node()), quantities.bytes(f.backlogBytes()), quantities.bytes(f.maxMemoryBytes()));
-            case ServerFinding.NodeTimeoutShort f -> of(nodes(f.nodes()), f.millis());
-            case ServerFinding.HostnamesMissing f -> of(nodes(f.nodes()));
-            case ServerFinding.ClientsAlmostFull f -> of(node(f.node()));
-            case ServerFinding.ImportRepeats f ->
-                of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), client(f.node()), f.task());
-            case ServerFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
-            case ServerFinding.ReplicaMissing f -> of(f.address());
-            case ServerFinding.ReplicaLacksKeys f ->
+            case ReplicationFinding.ReplicaMissing f -> of(f.address());
+            case ReplicationFinding.ReplicaLacksKeys f ->
                 of(node(f.replica()), node(f.master()), quantities.count(f.keys()), quantities.count(f.mastersKeys()));
-            case ServerFinding.ReplicaTooSmall f ->
+            case ReplicationFinding.ReplicaTooSmall f ->
                 of(
                         node(f.replica()),
                         quantities.bytes(f.maxMemoryBytes()),
                         node(f.master()),
                         quantities.bytes(f.usedBytes()));
-            case ServerFinding.ReplicaTooOld f ->
+            case ReplicationFinding.ReplicaTooOld f ->
                 of(node(f.replica()), f.version(), node(f.master()), f.versionOfMaster());
+            case ReplicationFinding.SeveralMasters f -> of(nodes(f.masters()));
+            case ReplicationFinding.SplitMasters f -> of(nodes(f.masters()));
+            case ReplicationFinding.ReplicaLinkDown f -> of(node(f.replica()), node(f.master()));
+            case ReplicationFinding.ReplicaCopies f -> of(node(f.replica()), node(f.master()));
+            case ReplicationFinding.ReplicaRefusesWrites f ->
+                of(node(f.replica()), node(f.master()), quantities.count(f.errors()));
+            case ReplicationFinding.ReplicaLags f -> of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
+            case ReplicationFinding.OutsiderCopies f -> of(node(f.master()), f.outsider().hostAndPort());
+        };
+    }
+
+    private Object[] ofPlacement(PlacementFinding finding) {
+        return switch (finding) {
+            case PlacementFinding.FewMasters f -> of(f.masters());
+            case PlacementFinding.ReplicaOfNoMaster f -> of(node(f.replica()), node(f.master()));
+            case PlacementFinding.MasterWithoutReplica f -> of(node(f.master()));
+            case PlacementFinding.ReplicasOnHostOfMaster f -> of(node(f.master()), f.host());
+            case PlacementFinding.ReplicaBesideMaster f -> of(node(f.replica()), f.host(), node(f.master()));
+            case PlacementFinding.ReplicasShareHost f -> of(nodes(f.replicas()), f.host(), node(f.master()));
+            case PlacementFinding.MajorityOnOneHost f -> of(f.masters(), f.allMasters(), f.host());
+            case PlacementFinding.OneHost f -> of(f.host());
+            case PlacementFinding.SlotsUneven f ->
+                of(node(f.master()), quantities.count(f.owned()), quantities.count(f.share()));
+        };
+    }
+
+    private Object[] ofService(ServiceFinding finding) {
+        return switch (finding) {
+            case ServiceFinding.RefusesCommands f -> of(node(f.node()), f.error());
+            case ServiceFinding.FiguresHidden f -> of(nodes(f.nodes()));
+            case ServiceFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
+            case ServiceFinding.ReadOnly f -> of(nodes(f.masters()));
+            case ServiceFinding.WritesDenied f -> of(nodes(f.masters()));
+            case ServiceFinding.AofRewriteFailed f -> of(node(f.node()));
+            case ServiceFinding.AofMissing f -> of(node(f.node()));
+            case ServiceFinding.ClientsAlmostFull f -> of(node(f.node()));
+            case ServiceFinding.OperationUnfinished f -> of(f.operation(), f.isUnderWay() ? 1 : 0);
+            case ServiceFinding.DiskRefused f -> of(node(f.node()), f.refusesWrites() ? 1 : 0);
+            case ServiceFinding.TooFewReplicas f -> of(node(f.master()));
+            case ServiceFinding.MemoryFull f -> of(node(f.master()), quantities.bytes(f.usedBytes()));
+            case ServiceFinding.MemoryAlmostFull f ->
+                of(node(f.master()), quantities.bytes(f.usedBytes()), quantities.bytes(f.maxMemoryBytes()));
+            case ServiceFinding.ClientsPaused f -> of(node(f.master()));
+            case ServiceFinding.NoMaster f -> of(nodes(f.servers()));
+        };
+    }
+
+    private Object[] ofConfiguration(ConfigurationFinding finding) {
+        return switch (finding) {
+            case ConfigurationFinding.NodeTimeoutShort f -> of(nodes(f.nodes()), f.millis());
+            case ConfigurationFinding.ConfigurationDiffers f -> of(f.parameter(), settings(f));
+            case ConfigurationFinding.NothingSaved f -> of(nodes(f.nodes()));
+            case ConfigurationFinding.NoMemoryLimit f -> of(nodes(f.nodes()));
         };
     }
 
@@ -408,7 +443,7 @@ public final class FindingWords {
     }
 
     /** The odd ones first, and most nodes only counted. */
-    private String settings(Finding.ConfigurationDiffers finding) {
+    private String settings(ConfigurationFinding.ConfigurationDiffers finding) {
         List<Map.Entry<String, List<NodeId>>> byValue = finding.nodesByValue().entrySet().stream()
                 .sorted(Comparator.comparingInt(value -> value.getValue().size()))
                 .toList();

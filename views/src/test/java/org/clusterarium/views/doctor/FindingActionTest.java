@@ -2,6 +2,8 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.MembershipFinding;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -26,8 +28,8 @@ class FindingActionTest {
                                         "main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
                                 new SentinelFinding.NoFitReplica("main", List.of()),
                                 new SentinelFinding.Dead(master, "main", 3, 2),
-                                new Finding.SlowNode(master, 650),
-                                new Finding.MemoryFull(master, 1))
+                                new MembershipFinding.SlowNode(master, 650),
+                                new ServiceFinding.MemoryFull(master, 1))
                         .map(finding -> FindingAction.of(finding, topology, node -> 0)
                                 .orElseThrow()
                                 .key()))

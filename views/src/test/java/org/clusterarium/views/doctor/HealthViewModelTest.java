@@ -2,6 +2,7 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ServiceFinding;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.NodeFacts;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
@@ -65,7 +65,7 @@ class HealthViewModelTest {
 
     @Test
     void aReadOnlySideIsNeitherHealthyNorAnnouncedWork() {
-        Finding closed = new ServerFinding.ReadOnly(List.of(SampleDeployment.HOST01_6381));
+        Finding closed = new ServiceFinding.ReadOnly(List.of(SampleDeployment.HOST01_6381));
         Health judged = Health.of(List.of(closed), Health.Circumstances.DEFAULT);
         HealthVerdict standing = new HealthVerdict(judged, Allowance.NONE, false, OptionalLong.empty());
 

@@ -2,6 +2,8 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +52,7 @@ class PlainPairTest {
     private static final ClusterNode MASTER = server(FIRST, Optional.empty());
     private static final ClusterNode REPLICA = server(SECOND, Optional.of(MASTER.id()));
     private static final ClusterNode PROMOTED = server(SECOND, Optional.empty());
-    private static final Finding SPLIT = new Finding.SplitMasters(List.of(MASTER.id(), PROMOTED.id()));
+    private static final Finding SPLIT = new ReplicationFinding.SplitMasters(List.of(MASTER.id(), PROMOTED.id()));
 
     private final RecordedTimeline timeline = new RecordedTimeline();
 
@@ -172,7 +174,7 @@ class PlainPairTest {
     @Test
     void aDeadMasterAndASplitBrainHaveAButton() {
         assertThat(FindingAction.of(
-                        new Finding.NoMaster(List.of(REPLICA.id())),
+                        new ServiceFinding.NoMaster(List.of(REPLICA.id())),
                         at(1, MASTER, REPLICA).topology(),
                         node -> 0))
                 .contains(new FindingAction(

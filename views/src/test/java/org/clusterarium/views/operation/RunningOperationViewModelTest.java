@@ -5,6 +5,7 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6381;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -176,7 +177,7 @@ class RunningOperationViewModelTest {
         port.finishSteps(1);
         running.refresh();
         assertThat(running.keysLeft().get())
-                .containsExactly(new Finding.StrayKeys(HOST02_6381, SlotSet.of(new SlotRange(3, 3)), 4));
+                .containsExactly(new SlotFinding.StrayKeys(HOST02_6381, SlotSet.of(new SlotRange(3, 3)), 4));
 
         running.dismiss();
         assertThat(running.keysLeft().get()).isEmpty();

@@ -8,6 +8,7 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import static org.clusterarium.views.SampleDeployment.KILL;
 import static org.clusterarium.views.SampleDeployment.PROMOTION;
 
+import org.clusterarium.model.check.ServiceFinding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -127,7 +128,7 @@ class LiveSceneTest {
     @Test
     void slotsThatRefuseWritesAreHatchedWithTheReason() {
         List<Finding> findings =
-                List.of(new Finding.MemoryFull(HOST01_6381, 1), new Finding.TooFewReplicas(HOST03_6381));
+                List.of(new ServiceFinding.MemoryFull(HOST01_6381, 1), new ServiceFinding.TooFewReplicas(HOST03_6381));
         picture.setChecks(() -> findings, OptionalLong::empty);
         LiveScene scene = at(KILL - 1);
 

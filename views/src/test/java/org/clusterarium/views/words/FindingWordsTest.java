@@ -2,6 +2,10 @@ package org.clusterarium.views.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ConfigurationFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.Constructor;
@@ -65,7 +69,7 @@ class FindingWordsTest {
                     new IncidentFact.WithoutReplica(0, node, until),
                     new IncidentFact.ClusterDown(0, until),
                     new IncidentFact.NoAnswer(0, until),
-                    new IncidentFact.NewFinding(0, new Finding.NotAsked(node), until)));
+                    new IncidentFact.NewFinding(0, new MembershipFinding.NotAsked(node), until)));
         }
         facts.addAll(List.of(
                 new IncidentFact.MasterFailed(0, node),
@@ -91,7 +95,7 @@ class FindingWordsTest {
                 SampleDeployment.HOST01_6381, "7003",
                 SampleDeployment.HOST02_6381, "7001",
                 SampleDeployment.HOST03_6381, "7002");
-        Finding finding = new Finding.NothingSaved(List.copyOf(names.keySet()));
+        Finding finding = new ConfigurationFinding.NothingSaved(List.copyOf(names.keySet()));
         assertThat(new FindingWords(Locale.ENGLISH, id -> Objects.requireNonNull(names.get(id)), 3).what(finding))
                 .endsWith("7001, 7002, 7003");
     }
@@ -99,11 +103,11 @@ class FindingWordsTest {
     @Test
     void whatIsSoForEveryMasterIsToldOnce() {
         List<Finding> findings = List.of(
-                new Finding.ReplicasOnHostOfMaster(SampleDeployment.HOST01_6381, "db1"),
-                new Finding.MasterWithoutReplica(SampleDeployment.HOST01_6381),
-                new Finding.ReplicasOnHostOfMaster(SampleDeployment.HOST02_6381, "db1"),
-                new Finding.ReplicasOnHostOfMaster(SampleDeployment.HOST03_6381, "db3"),
-                new Finding.MasterWithoutReplica(SampleDeployment.HOST02_6381));
+                new PlacementFinding.ReplicasOnHostOfMaster(SampleDeployment.HOST01_6381, "db1"),
+                new PlacementFinding.MasterWithoutReplica(SampleDeployment.HOST01_6381),
+                new PlacementFinding.ReplicasOnHostOfMaster(SampleDeployment.HOST02_6381, "db1"),
+                new PlacementFinding.ReplicasOnHostOfMaster(SampleDeployment.HOST03_6381, "db3"),
+                new PlacementFinding.MasterWithoutReplica(SampleDeployment.HOST02_6381));
         Map<NodeId, String> names = Map.of(
                 SampleDeployment.HOST01_6381, "7001",
                 SampleDeployment.HOST02_6381, "7002",
@@ -121,7 +125,7 @@ class FindingWordsTest {
     @Test
     void longListsAreCutInTheWindowAndWholeOnATerminal() {
         SlotSet odd = SlotSet.of(new SlotRange(1, 1), new SlotRange(3, 3), new SlotRange(5, 9), new SlotRange(20, 20));
-        Finding finding = new Finding.SlotsWithoutOwner(odd);
+        Finding finding = new SlotFinding.SlotsWithoutOwner(odd);
 
         assertThat(new FindingWords(Locale.ENGLISH, NodeId::shortForm, 2).what(finding))
                 .isEqualTo("No master owns 8 slots (1, 3 and 2 more ranges)");

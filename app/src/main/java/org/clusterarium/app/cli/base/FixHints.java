@@ -1,5 +1,9 @@
 package org.clusterarium.app.cli.base;
 
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
@@ -33,19 +37,19 @@ public final class FixHints {
     /** @param all what was found besides */
     public static Optional<String> of(Finding finding, List<Finding> all) {
         return switch (finding) {
-            case Finding.NoMajority f -> Optional.of(TAKE_OVER);
-            case Finding.SlotsOfFailedOwner f -> Optional.of(hasNoReplica(f.owner(), all) ? GIVE_UP : TAKE_OVER);
-            case Finding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
-            case Finding.NodeFailed f -> Optional.of(FORGET);
-            case Finding.StrayKeys f -> Optional.of(KEYS);
-            case Finding.SplitMasters f -> Optional.of(FOLLOW);
+            case MembershipFinding.NoMajority f -> Optional.of(TAKE_OVER);
+            case SlotFinding.SlotsOfFailedOwner f -> Optional.of(hasNoReplica(f.owner(), all) ? GIVE_UP : TAKE_OVER);
+            case SlotFinding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
+            case MembershipFinding.NodeFailed f -> Optional.of(FORGET);
+            case SlotFinding.StrayKeys f -> Optional.of(KEYS);
+            case ReplicationFinding.SplitMasters f -> Optional.of(FOLLOW);
             default -> Optional.empty();
         };
     }
 
     private static boolean hasNoReplica(NodeId master, List<Finding> findings) {
         return findings.stream()
-                .anyMatch(finding -> finding instanceof Finding.MasterWithoutReplica alone
+                .anyMatch(finding -> finding instanceof PlacementFinding.MasterWithoutReplica alone
                         && alone.master().equals(master));
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.app.cli.cluster;
 
+import org.clusterarium.model.check.SlotFinding;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
@@ -131,7 +132,7 @@ public final class CheckCommand extends ServerCommand {
     }
 
     private static HealthReport.SlotDetails slots(Finding finding, ClusterTopology topology) {
-        if (finding instanceof Finding.OfOpenSlot open) {
+        if (finding instanceof SlotFinding.OfOpenSlot open) {
             return new HealthReport.OpenSlotDetails(
                     topology.node(open.node())
                             .map(known -> known.address().hostAndPort())

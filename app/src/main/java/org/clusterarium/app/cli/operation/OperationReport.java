@@ -1,5 +1,6 @@
 package org.clusterarium.app.cli.operation;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -302,7 +303,7 @@ final class OperationReport implements OperationListener {
 
     /** To decide about them, the user wants to look at some. */
     private static String examples(Finding finding, Connection connection) {
-        if (!(finding instanceof Finding.StrayKeys stray)) {
+        if (!(finding instanceof SlotFinding.StrayKeys stray)) {
             return "";
         }
         NodeAddress address = connection.answers().stream()

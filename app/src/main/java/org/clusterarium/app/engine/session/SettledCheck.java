@@ -1,5 +1,9 @@
 package org.clusterarium.app.engine.session;
 
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.ServerFinding;
 import org.clusterarium.model.health.HealthEvidence;
 import org.clusterarium.model.health.HealthRules;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -76,13 +79,13 @@ public record SettledCheck(
 
     private static boolean mayPass(Finding finding) {
         return finding.remedy() == Finding.Remedy.WAIT
-                || finding instanceof Finding.OfSentinels
-                || finding instanceof Finding.NotKnownToAll
-                || finding instanceof Finding.AddressLost
-                || finding instanceof Finding.InHandshake
-                || finding instanceof Finding.LinkDown
-                || finding instanceof ServerFinding.BusPortClosed
-                || finding instanceof ServerFinding.KeysHidden
-                || finding instanceof Finding.ReplicaLinkDown;
+                || finding instanceof SentinelFinding
+                || finding instanceof MembershipFinding.NotKnownToAll
+                || finding instanceof MembershipFinding.AddressLost
+                || finding instanceof MembershipFinding.InHandshake
+                || finding instanceof MembershipFinding.LinkDown
+                || finding instanceof MembershipFinding.BusPortClosed
+                || finding instanceof SlotFinding.KeysHidden
+                || finding instanceof ReplicationFinding.ReplicaLinkDown;
     }
 }

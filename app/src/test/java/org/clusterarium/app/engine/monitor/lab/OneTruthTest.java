@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.SlotFinding;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -244,8 +245,8 @@ class OneTruthTest {
         if (isSplit(situation) && shown.health().coveredSlots().size() == HashSlot.COUNT) {
             assertThat(SnapshotCheck.check(shown, SnapshotObservation.of(shown, Optional.empty())))
                     .as("the successor serves the slots, " + moment)
-                    .noneMatch(Finding.SlotsOfFailedOwner.class::isInstance)
-                    .anyMatch(Finding.SlotsClaimedTwice.class::isInstance);
+                    .noneMatch(SlotFinding.SlotsOfFailedOwner.class::isInstance)
+                    .anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
             assertThat(OwnershipMap.of(shown, node -> 0).served()).isEqualTo(HashSlot.COUNT);
         }
         if (!isSplit(situation)) {

@@ -2,6 +2,8 @@ package org.clusterarium.app.engine.monitor.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.MembershipFinding;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +40,7 @@ class TrueWordsTest {
         assertThat(headline(lab)).isEqualTo("The network between the hosts is cut");
 
         lab.runFor(8 * SECOND);
-        assertThat(standing(lab).health().findings()).noneMatch(Finding.NodeFailed.class::isInstance);
+        assertThat(standing(lab).health().findings()).noneMatch(MembershipFinding.NodeFailed.class::isInstance);
         assertThat(phase(lab)).isEqualTo(Phase.Kind.SPLIT);
 
         play(lab, new Fault.HealPartition(), 8);
@@ -60,7 +62,7 @@ class TrueWordsTest {
         VirtualLab lab = form(LabOptions.SENTINELS);
         play(lab, new Fault.KillNode(lab.nodes().getFirst().id()), 1);
 
-        assertThat(standing(lab).health().findings()).noneMatch(Finding.NoMaster.class::isInstance);
+        assertThat(standing(lab).health().findings()).noneMatch(ServiceFinding.NoMaster.class::isInstance);
         assertThat(headline(lab)).contains("The Sentinels will promote");
     }
 

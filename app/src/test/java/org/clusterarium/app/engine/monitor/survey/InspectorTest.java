@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.clusterarium.model.check.ConfigurationFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,9 +58,9 @@ class InspectorTest {
             assertThat(survey.observation().currentEpochs()).hasSize(4);
             assertThat(survey.troubles()).isEmpty();
             assertThat(HealthCheck.check(survey.observation()))
-                    .filteredOn(Finding.ConfigurationDiffers.class::isInstance)
+                    .filteredOn(ConfigurationFinding.ConfigurationDiffers.class::isInstance)
                     .singleElement()
-                    .extracting(finding -> ((Finding.ConfigurationDiffers) finding).parameter())
+                    .extracting(finding -> ((ConfigurationFinding.ConfigurationDiffers) finding).parameter())
                     .isEqualTo("maxmemory");
             assertThat(look(gateway, cluster.addresses(), Set.of(Measure.SLOTS))
                             .picture()

@@ -1,0 +1,73 @@
+package org.clusterarium.model.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.text.WireName;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Findings about how masters, replicas and slots are spread over hosts. */
+public sealed interface PlacementFinding extends Finding {
+    /** A replica whose master is unknown, or in a cluster a replica itself. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @WireName("ReplicaOfNoMaster")
+    record ReplicaOfNoMaster(NodeId replica, NodeId master) implements PlacementFinding {}
+
+    /** A master with slots that has no replica, or only such that have failed or are cut off from it. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.ADD_REPLICA)
+    @WireName("MasterWithoutReplica")
+    record MasterWithoutReplica(NodeId master) implements PlacementFinding {}
+
+    /** If this host dies, the master's slots are gone: all its live replicas are on its own host. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @WireName("ReplicasOnHostOfMaster")
+    record ReplicasOnHostOfMaster(NodeId master, String host) implements PlacementFinding {}
+
+    /** All servers are on one host. On a loopback address that is meant so: their clients fail with the host, too. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @WireName("OneHost")
+    record OneHost(String host) implements PlacementFinding {
+        @Override
+        public HealthState state() {
+            return NodeAddress.isLoopback(host) ? HealthState.HEALTHY : HealthState.AT_RISK;
+        }
+    }
+
+    /** A replica on the host of its master, which has others elsewhere. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPLICATE)
+    @WireName("ReplicaBesideMaster")
+    record ReplicaBesideMaster(NodeId master, NodeId replica, String host) implements PlacementFinding {}
+
+    /** Several replicas of one master on one other host, which die together. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPLICATE)
+    @WireName("ReplicasShareHost")
+    record ReplicasShareHost(NodeId master, String host, List<NodeId> replicas) implements PlacementFinding {
+        public ReplicasShareHost {
+            replicas = List.copyOf(replicas);
+        }
+    }
+
+    /** If this host dies, no majority of the masters with slots is left for an election. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.FAIL_OVER)
+    @WireName("MajorityOnOneHost")
+    record MajorityOnOneHost(String host, int masters, int allMasters) implements PlacementFinding {}
+
+    /** One master has clearly more slots than an equal share. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
+    @WireName("SlotsUneven")
+    record SlotsUneven(NodeId master, int owned, int share) implements PlacementFinding {}
+
+    /** With fewer than three masters with slots no majority is left when one fails, and no replica is promoted. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("FewMasters")
+    record FewMasters(int masters) implements PlacementFinding {}
+}

@@ -1,0 +1,165 @@
+package org.clusterarium.model.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.text.WireName;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Findings about replication: whether a replica could take over with the same data as its master. */
+public sealed interface ReplicationFinding extends Finding {
+    /** Outside a cluster: masters that know nothing of each other, such as one that came back after a replica had taken its place. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("SeveralMasters")
+    record SeveralMasters(List<NodeId> masters) implements ReplicationFinding {}
+
+    /** Outside a cluster: masters whose data was once the same, such as an old one that came back beside its successor. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("SplitMasters")
+    record SplitMasters(List<NodeId> masters) implements ReplicationFinding {}
+
+    /** The replica's connection to its master is down: it grows older by the second. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaLinkDown")
+    record ReplicaLinkDown(NodeId replica, NodeId master) implements ReplicationFinding {}
+
+    /**
+     * The replica is receiving a full copy of its master, as each does that is new or was away for long.
+     *
+     * @param copies that the master has begun since its start
+     * @param receivedBytes of this one
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
+    @WireName("ReplicaCopies")
+    record ReplicaCopies(NodeId replica, NodeId master, long copies, long receivedBytes) implements ReplicationFinding {}
+
+    /**
+     * The replica has answered writes of its master with errors: they are missing there, though its link is up. A master newer than its replica sends
+     * commands that the replica does not know.
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaRefusesWrites")
+    record ReplicaRefusesWrites(NodeId replica, NodeId master, long errors) implements ReplicationFinding {}
+
+    /** The replica is this many bytes behind its master. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
+    @WireName("ReplicaLags")
+    record ReplicaLags(NodeId replica, NodeId master, long bytes) implements ReplicationFinding {}
+
+    /** A server that is no member copies this master, such as a node that was forgotten but not reset. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
+    @WireName("OutsiderCopies")
+    record OutsiderCopies(NodeId master, NodeAddress outsider) implements ReplicationFinding {}
+
+    /**
+     * The replica begins again and again to copy all data of its master.
+     *
+     * @param copies that the master has begun since its start
+     * @param overflows connections that the master closed, because their output buffer was full; only newer servers count them
+     * @param bufferBytes most that may wait there for the replica, if that is the cause; otherwise 0
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("CopyRepeats")
+    record CopyRepeats(NodeId replica, NodeId master, long copies, long overflows, long bufferBytes)
+            implements ReplicationFinding {
+        /** By what is known of the master. */
+        static CopyRepeats of(NodeId replica, NodeId master, ClusterObservation observation) {
+            CopyFigures served = observation.factsOf(master).copies();
+            long bytes = ReplicaBuffer.of(observation.settingsOf(master))
+                    .filter(buffer -> served.overflows() > 0 || buffer.isSmall())
+                    .map(ReplicaBuffer::bytes)
+                    .orElse(0L);
+            return new CopyRepeats(replica, master, served.started(), served.overflows(), bytes);
+        }
+
+        @Override
+        public Remedy remedy() {
+            return bufferBytes > 0 ? Remedy.FIX : Remedy.REPAIR;
+        }
+    }
+
+    /** Outside a cluster: a server that was a replica a while ago does not answer, and its master does not list it any more. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaMissing")
+    record ReplicaMissing(String address) implements ReplicationFinding {}
+
+    /** The data of the master does not fit into the {@code maxmemory} of its replica: as a master it would delete keys, or refuse writes. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaTooSmall")
+    record ReplicaTooSmall(NodeId replica, NodeId master, long maxMemoryBytes, long usedBytes)
+            implements ReplicationFinding {}
+
+    /** The replica cannot read a full copy of its master, which has a newer version: it follows only as long as its link does not break for long. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaTooOld")
+    record ReplicaTooOld(NodeId replica, String version, NodeId master, String versionOfMaster)
+            implements ReplicationFinding {}
+
+    /**
+     * As a master, this replica would refuse every write.
+     *
+     * @param wanted its {@code min-replicas-to-write}
+     * @param left replicas that would follow it
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaNeedsReplicas")
+    record ReplicaNeedsReplicas(NodeId replica, int wanted, int left) implements ReplicationFinding {}
+
+    /**
+     * Some clients of the master could not log in after this replica took over.
+     *
+     * @param users names that the replica does not know, with commas between them
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaLacksUsers")
+    record ReplicaLacksUsers(NodeId replica, NodeId master, String users) implements ReplicationFinding {}
+
+    /** The link of the replica is up, but most keys are missing there. It may have evicted them, or a client has deleted them there. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaLacksKeys")
+    record ReplicaLacksKeys(NodeId replica, NodeId master, long keys, long mastersKeys) implements ReplicationFinding {}
+
+    /** The {@code masterauth} and {@code masteruser} of a server do not fit these servers of its shard, so it cannot connect to them as a replica. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaLoginRefused")
+    record ReplicaLoginRefused(NodeId node, List<NodeId> refusedBy) implements ReplicationFinding {
+        public ReplicaLoginRefused {
+            refusedBy = List.copyOf(refusedBy);
+        }
+    }
+
+    /** A replica before Redis 7.0 has a lower {@code proto-max-bulk-len} than its master, and drops SETBIT and BITFIELD above it. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaDropsWrites")
+    record ReplicaDropsWrites(NodeId replica, NodeId master, long limitBytes) implements ReplicationFinding {}
+
+    /** Before Redis 7.0, a partial sync that is larger than this limit ends the link, and the replica asks for it again. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("BufferBelowBacklog")
+    record BufferBelowBacklog(NodeId node, String option, long limitBytes, long backlogBytes)
+            implements ReplicationFinding {}
+
+    /** Another server has taken the address of the master. The replica has copied that server, and has no keys now. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
+    @WireName("ReplicaEmptied")
+    record ReplicaEmptied(NodeId replica, NodeId master) implements ReplicationFinding {}
+
+    /** The replication backlog counts for {@code maxmemory}. At its full size it leaves too little room for the keys. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("BacklogFillsMemory")
+    record BacklogFillsMemory(NodeId node, long backlogBytes, long maxMemoryBytes) implements ReplicationFinding {}
+
+    /** Outside a cluster: the master has replicas, and there are no Sentinels to promote one. Other tools may do so, which servers do not tell. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("NoAutomaticFailover")
+    record NoAutomaticFailover(NodeId master) implements ReplicationFinding {}
+}

@@ -1,0 +1,133 @@
+package org.clusterarium.model.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.text.WireName;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Findings about whether clients can use a server: memory, disk, rights, pauses and unfinished operations. */
+public sealed interface ServiceFinding extends Finding {
+    /**
+     * The server could not write its data to disk the last time that it tried.
+     *
+     * @param refusesWrites whether it is a master that answers writes with MISCONF until that succeeds
+     */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("DiskRefused")
+    record DiskRefused(NodeId node, boolean refusesWrites) implements ServiceFinding {
+        @Override
+        public HealthState state() {
+            return refusesWrites ? HealthState.OUTAGE : HealthState.AT_RISK;
+        }
+    }
+
+    /** The master refuses all writes with NOREPLICAS: fewer replicas are up to date than {@code min-replicas-to-write} asks for. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.ADD_REPLICA)
+    @WireName("TooFewReplicas")
+    record TooFewReplicas(NodeId master) implements ServiceFinding {}
+
+    /** The master refuses writes with OOM: it has reached {@code maxmemory}, and its policy finds nothing to evict. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("MemoryFull")
+    record MemoryFull(NodeId master, long usedBytes) implements ServiceFinding {}
+
+    /** The master will soon refuse writes with OOM: little is left of {@code maxmemory}, and its policy evicts nothing. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("MemoryAlmostFull")
+    record MemoryAlmostFull(NodeId master, long usedBytes, long maxMemoryBytes) implements ServiceFinding {}
+
+    /** Clients that write to the master wait until CLIENT PAUSE ends. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("ClientsPaused")
+    record ClientsPaused(NodeId master) implements ServiceFinding {}
+
+    /** Outside a cluster: all servers that answer are replicas, and answer writes with READONLY. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
+    @WireName("NoMaster")
+    record NoMaster(List<NodeId> servers) implements ServiceFinding {
+        public NoMaster {
+            servers = List.copyOf(servers);
+        }
+    }
+
+    /** An operation of this program on the deployment was begun and has not ended. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("OperationUnfinished")
+    record OperationUnfinished(String operation, boolean isUnderWay) implements ServiceFinding {}
+
+    /** The master takes writes only as long as each of its replicas is up to date ({@code min-replicas-to-write}). */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.ADD_REPLICA)
+    @WireName("NoSpareReplica")
+    record NoSpareReplica(NodeId master, int replicas) implements ServiceFinding {}
+
+    /** A migration has taken the right to write from the users of these masters. That is on purpose, and no client has tried to write lately. */
+    @Judgement(area = Area.SERVICE, state = HealthState.MAINTENANCE, remedy = Remedy.REPAIR)
+    @WireName("ReadOnly")
+    record ReadOnly(List<NodeId> masters) implements ServiceFinding {
+        public ReadOnly {
+            masters = List.copyOf(masters);
+        }
+    }
+
+    /** As {@link ReadOnly}, but these masters have refused a write within the last minute. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("WritesDenied")
+    record WritesDenied(List<NodeId> masters) implements ServiceFinding {
+        public WritesDenied {
+            masters = List.copyOf(masters);
+        }
+    }
+
+    /** The last rewrite of the append-only file failed. If it was the first one, the server has no such file and would start empty. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("AofRewriteFailed")
+    record AofRewriteFailed(NodeId node) implements ServiceFinding {}
+
+    /** The server has {@code appendonly yes}, but has not begun to write its first append-only file. It would start empty. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("AofMissing")
+    record AofMissing(NodeId node) implements ServiceFinding {}
+
+    /** The server will soon refuse new clients: nearly all connections of {@code maxclients} are taken. */
+    @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ClientsAlmostFull")
+    record ClientsAlmostFull(NodeId node) implements ServiceFinding {}
+
+    /**
+     * The server answers every client with an error: it loads its data, a script holds it up, or it has too many clients.
+     *
+     * @param error as the server puts it
+     */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("RefusesCommands")
+    record RefusesCommands(NodeId node, String error, boolean isServing) implements ServiceFinding {
+        @Override
+        public HealthState state() {
+            return isServing ? HealthState.OUTAGE : HealthState.AT_RISK;
+        }
+
+        @Override
+        public Optional<NodeId> down() {
+            return Optional.of(node);
+        }
+    }
+
+    /** INFO is denied to this user, so that these servers may refuse writes, or copy nothing, without a sign. */
+    @Judgement(area = Area.SERVICE, state = HealthState.UNKNOWN, remedy = Remedy.REPAIR)
+    @WireName("FiguresHidden")
+    record FiguresHidden(List<NodeId> nodes) implements ServiceFinding {
+        public FiguresHidden {
+            nodes = List.copyOf(nodes);
+        }
+    }
+}
