@@ -247,11 +247,12 @@ abstract class LessonClaims {
                 .satisfiesExactly(
                         there -> assertThat(there).isEqualTo("bar"),
                         asked -> assertThat(asked).startsWith("(error) ASK 12182 "));
-        assertThat(printed.get(6)).contains("foo");
-        assertThat(printed.get(8)).doesNotContain("foo");
-        assertThat(printed.get(9)).startsWith("(error) ASK 12182 ");
-        assertThat(printed.get(10)).endsWith("bar");
-        assertThat(printed.get(13)).startsWith("(error) MOVED 12182 ");
+        assertThat(printed.get(6)).isEqualTo("bar");
+        assertThat(printed.get(7)).contains("foo");
+        assertThat(printed.get(9)).doesNotContain("foo");
+        assertThat(printed.get(10)).startsWith("(error) ASK 12182 ");
+        assertThat(printed.get(11)).endsWith("bar");
+        assertThat(printed.get(14)).startsWith("(error) MOVED 12182 ");
         assertThat(printed.getLast()).isEqualTo("bar");
     }
 

@@ -27,8 +27,8 @@ public final class BestPracticeCheck {
             masters.stream()
                     .max(Comparator.comparing(master -> master.slots().size()))
                     .filter(master -> master.slots().size() > share * UNEVEN)
-                    .ifPresent(master -> findings.add(
-                            new PlacementFinding.SlotsUneven(master.id(), master.slots().size(), share)));
+                    .ifPresent(master -> findings.add(new PlacementFinding.SlotsUneven(
+                            master.id(), master.slots().size(), share)));
         }
         // where Sentinels watch, they are told of it by a check of their own
         List<NodeId> forgetful = having(observation, ConfigurationCheck::keepsNothing);

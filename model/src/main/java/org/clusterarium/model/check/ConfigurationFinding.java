@@ -3,24 +3,20 @@ package org.clusterarium.model.check;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
-import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.text.WireName;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotSet;
 
 /** Findings about the configuration of servers. */
 public sealed interface ConfigurationFinding extends Finding {
     /** Nodes are configured differently where a cluster should agree. */
     @Judgement(area = Area.CONFIGURATION, state = HealthState.AT_RISK, remedy = Remedy.CONFIGURE)
     @WireName("ConfigurationDiffers")
-    record ConfigurationDiffers(String parameter, Map<String, List<NodeId>> nodesByValue) implements ConfigurationFinding {
+    record ConfigurationDiffers(String parameter, Map<String, List<NodeId>> nodesByValue)
+            implements ConfigurationFinding {
         public ConfigurationDiffers {
             nodesByValue = Collections.unmodifiableMap(new TreeMap<>(nodesByValue));
         }

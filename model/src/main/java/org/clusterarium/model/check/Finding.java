@@ -1,20 +1,20 @@
 package org.clusterarium.model.check;
 
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.text.WireName;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Something about a cluster that is not as it should be; the components of each are its evidence. */
-public sealed interface Finding permits SlotFinding, MembershipFinding, ReplicationFinding, PlacementFinding, ServiceFinding, ConfigurationFinding, SentinelFinding {
+public sealed interface Finding
+        permits SlotFinding,
+                MembershipFinding,
+                ReplicationFinding,
+                PlacementFinding,
+                ServiceFinding,
+                ConfigurationFinding,
+                SentinelFinding {
     /** The state of a deployment in which nothing worse was found. */
     default HealthState state() {
         return judgement().state();

@@ -67,7 +67,10 @@ public final class HealthCheck {
         List<NodeId> masters = merged.masters().stream().map(ClusterNode::id).toList();
         if (!merged.has(Capability.SHARDS) && masters.size() > 1) {
             List<NodeId> split = ReplicationCheck.split(masters, observation.facts());
-            findings.add(split.isEmpty() ? new ReplicationFinding.SeveralMasters(masters) : new ReplicationFinding.SplitMasters(split));
+            findings.add(
+                    split.isEmpty()
+                            ? new ReplicationFinding.SeveralMasters(masters)
+                            : new ReplicationFinding.SplitMasters(split));
         }
         findings.addAll(ReplicationCheck.check(observation, merged));
         findings.addAll(ReplicationCheck.successors(observation, merged));
@@ -118,7 +121,8 @@ public final class HealthCheck {
             case SentinelFinding.OutOfReach f -> all.contains(new ServiceFinding.ClientsPaused(f.server()));
             case SentinelFinding.QuorumTooHigh _, SentinelFinding.Few _ ->
                 all.stream().anyMatch(SentinelFinding.IdTwice.class::isInstance);
-            case PlacementFinding.MasterWithoutReplica f -> all.contains(new SentinelFinding.MasterUnwatched(f.master()));
+            case PlacementFinding.MasterWithoutReplica f ->
+                all.contains(new SentinelFinding.MasterUnwatched(f.master()));
             default -> false;
         };
     }

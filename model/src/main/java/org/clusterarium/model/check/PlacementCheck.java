@@ -41,7 +41,8 @@ public final class PlacementCheck {
                 .anyMatch(master -> !topology.replicasOf(master.id()).isEmpty());
         if (isReplicated && voters.size() < FEWEST) {
             findings = Stream.concat(
-                            findings.stream().filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost)),
+                            findings.stream()
+                                    .filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost)),
                             Stream.of(new PlacementFinding.FewMasters(voters.size())))
                     .toList();
         }
@@ -103,8 +104,8 @@ public final class PlacementCheck {
             } else if (beside.size() == replicas.size()) {
                 findings.add(new PlacementFinding.ReplicasOnHostOfMaster(master.id(), host));
             } else {
-                beside.forEach(
-                        replica -> findings.add(new PlacementFinding.ReplicaBesideMaster(master.id(), replica.id(), host)));
+                beside.forEach(replica ->
+                        findings.add(new PlacementFinding.ReplicaBesideMaster(master.id(), replica.id(), host)));
             }
             checkSiblings(master, replicas, host);
         }

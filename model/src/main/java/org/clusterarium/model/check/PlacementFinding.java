@@ -1,19 +1,12 @@
 package org.clusterarium.model.check;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
-import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.text.WireName;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotSet;
 
 /** Findings about how masters, replicas and slots are spread over hosts. */
 public sealed interface PlacementFinding extends Finding {

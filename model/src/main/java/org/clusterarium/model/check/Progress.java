@@ -61,7 +61,8 @@ public final class Progress {
     private static boolean isAboutTheSame(Finding one, Finding other) {
         return switch (one) {
             case ReplicationFinding.ReplicaCopies f ->
-                other instanceof ReplicationFinding.ReplicaCopies g && f.replica().equals(g.replica());
+                other instanceof ReplicationFinding.ReplicaCopies g
+                        && f.replica().equals(g.replica());
             case ReplicationFinding.ReplicaLags f ->
                 other instanceof ReplicationFinding.ReplicaLags g && f.replica().equals(g.replica());
             case MembershipFinding.NodeSuspected f ->

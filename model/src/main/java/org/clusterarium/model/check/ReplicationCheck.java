@@ -198,12 +198,13 @@ public final class ReplicationCheck {
                 int wanted = WriteCheck.wantedReplicas(own);
                 // if the master asks for as many, the finding is about the master
                 if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
-                    findings.add(new ReplicationFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
+                    findings.add(
+                            new ReplicationFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
                 }
                 List<String> missing = missingUsers(masters, own);
                 if (!missing.isEmpty()) {
-                    findings.add(
-                            new ReplicationFinding.ReplicaLacksUsers(replica.id(), master.id(), String.join(", ", missing)));
+                    findings.add(new ReplicationFinding.ReplicaLacksUsers(
+                            replica.id(), master.id(), String.join(", ", missing)));
                 }
             }
         }

@@ -1,19 +1,13 @@
 package org.clusterarium.model.check;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.text.WireName;
-import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotSet;
 
 /** Findings about replication: whether a replica could take over with the same data as its master. */
 public sealed interface ReplicationFinding extends Finding {
@@ -40,7 +34,8 @@ public sealed interface ReplicationFinding extends Finding {
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
     @WireName("ReplicaCopies")
-    record ReplicaCopies(NodeId replica, NodeId master, long copies, long receivedBytes) implements ReplicationFinding {}
+    record ReplicaCopies(NodeId replica, NodeId master, long copies, long receivedBytes)
+            implements ReplicationFinding {}
 
     /**
      * The replica has answered writes of its master with errors: they are missing there, though its link is up. A master newer than its replica sends

@@ -1,10 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.check.ConfigurationFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +9,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;

@@ -1,7 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
@@ -129,7 +129,8 @@ public final class HealthJudge {
         return slow -> {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> {
-                Finding finding = new MembershipFinding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
+                Finding finding =
+                        new MembershipFinding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
                 findings.add(finding);
                 past.put(finding, slowness.lastMicros());
             });

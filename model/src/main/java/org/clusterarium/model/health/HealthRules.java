@@ -1,8 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,8 +7,11 @@ import java.util.TreeSet;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -74,7 +74,8 @@ public final class HealthRules {
     private static Finding refined(Finding finding, HealthEvidence.Polled polled) {
         return switch (finding) {
             // one picture does not tell who reported a failure
-            case MembershipFinding.NodeFailed down when polled.isOnePicture() -> new MembershipFinding.NodeFailed(down.node(), List.of());
+            case MembershipFinding.NodeFailed down
+            when polled.isOnePicture() -> new MembershipFinding.NodeFailed(down.node(), List.of());
             // a master that has restarted does not remember its replica, and a replay has no survey
             case ReplicationFinding.SeveralMasters several
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
@@ -91,7 +92,8 @@ public final class HealthRules {
     private static void addCut(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {
-            findings.removeIf(finding -> finding instanceof MembershipFinding.NodeFailed down && now.answers(down.node())
+            findings.removeIf(finding -> finding instanceof MembershipFinding.NodeFailed down
+                            && now.answers(down.node())
                     || finding instanceof MembershipFinding.NodeSuspected suspected && now.answers(suspected.node()));
             findings.addFirst(new MembershipFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
         }

@@ -1,9 +1,5 @@
 package org.clusterarium.model.incident;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +8,11 @@ import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {

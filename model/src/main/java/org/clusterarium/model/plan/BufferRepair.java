@@ -1,6 +1,5 @@
 package org.clusterarium.model.plan;
 
-import org.clusterarium.model.check.ReplicationFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.ReplicaBuffer;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /**

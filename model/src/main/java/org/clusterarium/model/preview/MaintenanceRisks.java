@@ -1,6 +1,5 @@
 package org.clusterarium.model.preview;
 
-import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -80,16 +80,16 @@ final class MaintenanceRisks {
                 .filter(node -> !work.nodes().contains(node.id()))
                 .toList();
         List<Finding> findings = new ArrayList<>(placement(now.with(others)).stream()
-                .filter(finding ->
-                        finding instanceof PlacementFinding.MajorityOnOneHost || finding instanceof PlacementFinding.MasterWithoutReplica)
+                .filter(finding -> finding instanceof PlacementFinding.MajorityOnOneHost
+                        || finding instanceof PlacementFinding.MasterWithoutReplica)
                 .filter(finding -> !known.contains(finding))
                 .sorted(Comparator.comparing(PlacementFinding.MasterWithoutReplica.class::isInstance))
                 .toList());
         findings.addAll(withoutSentinels(work));
         boolean isWholeHost =
                 others.stream().noneMatch(node -> picture.hostOf(node).equals(work.host()));
-        boolean isOnlyReplica =
-                work.nodes().size() == 1 && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
+        boolean isOnlyReplica = work.nodes().size() == 1
+                && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
         if (!findings.isEmpty() && isOnlyReplica) {
             oneByOne.addAll(work.nodes());
             uncovered.addAll(findings);

@@ -1,12 +1,12 @@
 package org.clusterarium.model.preview;
 
-import org.clusterarium.model.check.PlacementFinding;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.text.WireName;
@@ -60,7 +60,8 @@ public sealed interface Risk {
 
         /** Whether never more than one of them is away, of which only its own shard takes notice. */
         public boolean isOneByOne() {
-            return host.isEmpty() && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
+            return host.isEmpty()
+                    && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
         }
     }
 

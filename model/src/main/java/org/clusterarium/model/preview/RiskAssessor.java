@@ -1,6 +1,5 @@
 package org.clusterarium.model.preview;
 
-import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;

@@ -22,7 +22,9 @@ class BestPracticeCheckTest {
         Map<String, String> careless = Map.of("save", "", "appendonly", "no", "maxmemory", "0");
         Map<String, String> careful = Map.of("save", "", "appendonly", "yes", "maxmemory", "1000000");
         assertThat(check(EVEN, Map.of(id(0), careless, id(1), careful)))
-                .containsExactly(new ConfigurationFinding.NothingSaved(List.of(id(0))), new ConfigurationFinding.NoMemoryLimit(List.of(id(0))));
+                .containsExactly(
+                        new ConfigurationFinding.NothingSaved(List.of(id(0))),
+                        new ConfigurationFinding.NoMemoryLimit(List.of(id(0))));
         assertThat(check(EVEN, Map.of(id(1), careful, id(2), Map.of()))).isEmpty();
     }
 

@@ -71,7 +71,8 @@ class HealthCheckTest {
         assertThat(check(views))
                 .containsExactly(
                         new SlotFinding.SlotsDisputed(List.of(id(0), id(1)), SOME),
-                        new SlotFinding.ViewsDisagree(List.of(List.of(id(0), id(1), id(3), id(4), id(5)), List.of(id(2)))));
+                        new SlotFinding.ViewsDisagree(
+                                List.of(List.of(id(0), id(1), id(3), id(4), id(5)), List.of(id(2)))));
     }
 
     @Test
@@ -93,7 +94,8 @@ class HealthCheckTest {
         assertThat(check(views))
                 .contains(
                         new MembershipFinding.Ghost(id(40), List.of(id(0))),
-                        new MembershipFinding.NotKnownToAll(id(41), List.of(id(0)), List.of(id(1), id(2), id(3), id(4), id(5))),
+                        new MembershipFinding.NotKnownToAll(
+                                id(41), List.of(id(0)), List.of(id(1), id(2), id(3), id(4), id(5))),
                         new MembershipFinding.NotAsked(id(41)),
                         new MembershipFinding.InHandshake(NodeAddress.of("10.0.0.6", 7_042), List.of(id(0))));
     }
@@ -101,7 +103,8 @@ class HealthCheckTest {
     @Test
     void singlePointsOfFailureAreWarnings() {
         ClusterTopology crowded = Clusters.change(HEALTHY, id(3), node -> moved(node, 0));
-        assertThat(check(views(crowded))).containsExactly(new PlacementFinding.ReplicasOnHostOfMaster(id(0), "10.0.0.0"));
+        assertThat(check(views(crowded)))
+                .containsExactly(new PlacementFinding.ReplicasOnHostOfMaster(id(0), "10.0.0.0"));
         ClusterTopology bare = Clusters.change(HEALTHY, id(3), node -> node.asReplicaOf(id(1)));
         assertThat(check(views(bare)))
                 .containsExactly(
@@ -175,7 +178,8 @@ class HealthCheckTest {
     void aServerThatWasForgottenButNotResetIsNamed() {
         NodeAddress replica = HEALTHY.node(id(3)).orElseThrow().address();
         NodeAddress forgotten = new NodeAddress("10.9.9.9", 7000, 0);
-        assertThat(copiedBy(replica, forgotten)).containsExactly(new ReplicationFinding.OutsiderCopies(id(0), forgotten));
+        assertThat(copiedBy(replica, forgotten))
+                .containsExactly(new ReplicationFinding.OutsiderCopies(id(0), forgotten));
         assertThat(copiedBy(replica)).isEmpty();
         assertThat(copiedBy(forgotten))
                 .as("the replica, at an address that only its master sees")

@@ -52,7 +52,8 @@ class OddStatesTest {
                 .contains(
                         new SlotFinding.SlotsOfLostOwner(id(2), slotsOf(2)),
                         new MembershipFinding.Ghost(id(2), List.of(id(0), id(1))))
-                .doesNotHaveAnyElementsOfTypes(MembershipFinding.NoMajority.class, SlotFinding.SlotsOfFailedOwner.class);
+                .doesNotHaveAnyElementsOfTypes(
+                        MembershipFinding.NoMajority.class, SlotFinding.SlotsOfFailedOwner.class);
     }
 
     @Test
@@ -96,7 +97,8 @@ class OddStatesTest {
                 Clusters.change(HEALTHY, id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL)),
                 id(1),
                 node -> Clusters.flagged(node, NodeFlag.PFAIL));
-        assertThat(check(views(two, Set.of(id(0), id(1))))).contains(new MembershipFinding.NoMajority(List.of(id(0), id(1)), 3));
+        assertThat(check(views(two, Set.of(id(0), id(1)))))
+                .contains(new MembershipFinding.NoMajority(List.of(id(0), id(1)), 3));
         assertThat(check(views(Clusters.failed(HEALTHY, id(0)), Set.of(id(0)))))
                 .doesNotHaveAnyElementsOfTypes(MembershipFinding.NoMajority.class);
     }
@@ -122,7 +124,9 @@ class OddStatesTest {
     @Test
     void aReplicaCoversItsMasterOnlyWhileItFollowsIt() {
         assertThat(check(HEALTHY, Map.of(id(3), new NodeFacts(0, 0, 0, 0, false))))
-                .contains(new PlacementFinding.MasterWithoutReplica(id(0)), new ReplicationFinding.ReplicaLinkDown(id(3), id(0)));
+                .contains(
+                        new PlacementFinding.MasterWithoutReplica(id(0)),
+                        new ReplicationFinding.ReplicaLinkDown(id(3), id(0)));
         assertThat(check(HEALTHY, Map.of(id(3), replica("redis 7.0.15"))))
                 .describedAs("its link is up, but it does not understand its master")
                 .containsExactly(new ReplicationFinding.ReplicaRefusesWrites(id(3), id(0), 7));

@@ -93,7 +93,8 @@ class ReplicaSettingCheckTest {
     void aFailedRewriteIsARiskAndRefusesNoWrites() {
         String failed = "7.0.15\r\naof_last_write_status:ok\r\naof_last_bgrewrite_status:err\r\naof_enabled:";
         assertThat(check(failed + 1, Map.of(), Map.of()))
-                .containsExactly(new ServiceFinding.AofRewriteFailed(id(0)), new ServiceFinding.AofRewriteFailed(id(3)));
+                .containsExactly(
+                        new ServiceFinding.AofRewriteFailed(id(0)), new ServiceFinding.AofRewriteFailed(id(3)));
         assertThat(WriteCheck.refusals(facts(failed + 1), Map.of())).isEmpty();
         assertThat(check(failed + 0, Map.of(), Map.of())).isEmpty();
     }

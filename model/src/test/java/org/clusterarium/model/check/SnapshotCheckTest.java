@@ -36,7 +36,8 @@ class SnapshotCheckTest {
     @Test
     void aMasterThatWasKilledIsAnOutageBeforeAnyOtherNodeHasNoticed() {
         assertThat(check(snapshot(Sample.healthy(), Set.of(M2), ProcessState.KILLED)))
-                .contains(new MembershipFinding.NodeFailed(M2, List.of()), new SlotFinding.SlotsOfFailedOwner(M2, SLOTS2))
+                .contains(
+                        new MembershipFinding.NodeFailed(M2, List.of()), new SlotFinding.SlotsOfFailedOwner(M2, SLOTS2))
                 .doesNotContain(new MembershipFinding.NotAsked(M2));
     }
 
@@ -91,7 +92,8 @@ class SnapshotCheckTest {
     @Test
     void withoutItsMasterAGroupTakesNoWrites() {
         List<Finding> findings = check(snapshot(PAIR, Set.of(M1), ProcessState.UNKNOWN));
-        assertThat(findings).contains(new MembershipFinding.NodeFailed(M1, List.of(R1)), new ServiceFinding.NoMaster(List.of(R1)));
+        assertThat(findings)
+                .contains(new MembershipFinding.NodeFailed(M1, List.of(R1)), new ServiceFinding.NoMaster(List.of(R1)));
         assertThat(state(findings)).isEqualTo(HealthState.OUTAGE);
     }
 
@@ -132,7 +134,9 @@ class SnapshotCheckTest {
                 new ClusterHealth(true, SlotSet.EMPTY, 2),
                 ProbeReport.NONE,
                 Map.of());
-        assertThat(check(cutOff)).contains(new ReplicationFinding.ReplicaLinkDown(R1, M1), new PlacementFinding.MasterWithoutReplica(M1));
+        assertThat(check(cutOff))
+                .contains(
+                        new ReplicationFinding.ReplicaLinkDown(R1, M1), new PlacementFinding.MasterWithoutReplica(M1));
     }
 
     @Test

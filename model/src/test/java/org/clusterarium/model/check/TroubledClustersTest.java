@@ -69,8 +69,8 @@ class TroubledClustersTest {
         assertThat(ofKind(
                         MembershipFinding.AddressShared.class,
                         check(views(named, Set.of()), Map.of(), Map.of("cluster-preferred-endpoint-type", "ip"))))
-                .allMatch(
-                        finding -> !((MembershipFinding.AddressShared) finding).address().startsWith("cache"));
+                .allMatch(finding ->
+                        !((MembershipFinding.AddressShared) finding).address().startsWith("cache"));
     }
 
     @Test
@@ -204,7 +204,8 @@ class TroubledClustersTest {
                         id(0), info("role:master\r\nsync_full:8\r\nclient_output_buffer_limit_disconnections:7\r\n"),
                         id(3), info("role:slave\r\nmaster_link_status:down\r\n")),
                 Map.of("client-output-buffer-limit", limits));
-        assertThat(HealthCheck.check(observation)).contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
+        assertThat(HealthCheck.check(observation))
+                .contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 8, 7, 1 << 20));
         ClusterObservation older = observation(
                 views(HEALTHY, Set.of()),
                 Map.of(
@@ -396,7 +397,9 @@ class TroubledClustersTest {
     }
 
     private static List<Finding> shared(Map<Integer, String> addresses) {
-        return ofKind(MembershipFinding.AddressShared.class, check(views(at(HEALTHY, addresses), Set.of()), Map.of(), Map.of()));
+        return ofKind(
+                MembershipFinding.AddressShared.class,
+                check(views(at(HEALTHY, addresses), Set.of()), Map.of(), Map.of()));
     }
 
     private static List<Finding> ofKind(Class<?> kind, List<Finding> findings) {

@@ -2,11 +2,10 @@ package org.clusterarium.model.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.MembershipFinding;
 import java.util.List;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.Clusters;

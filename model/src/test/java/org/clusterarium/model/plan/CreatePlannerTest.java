@@ -3,7 +3,6 @@ package org.clusterarium.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;

@@ -95,7 +95,8 @@ class MembershipPlannersTest {
             assertThat(after.nodes()).hasSize(topology.nodes().size() - 1);
             assertThat(after.assignedSlots()).isEqualTo(SlotSet.ALL);
             assertThat(PlacementCheck.check(after, node -> node.address().host()))
-                    .noneMatch(finding -> finding instanceof org.clusterarium.model.check.PlacementFinding.ReplicaOfNoMaster);
+                    .noneMatch(finding ->
+                            finding instanceof org.clusterarium.model.check.PlacementFinding.ReplicaOfNoMaster);
             int forget = indexOf(plan, PlanStep.Forget.class);
             assertThat(indexOf(plan, PlanStep.Reset.class)).isEqualTo(forget + 1);
             assertThat(indexOf(plan, PlanStep.Shutdown.class)).isEqualTo(forget + 2);

@@ -3,7 +3,6 @@ package org.clusterarium.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.model.plan.Clusters.id;
 
-import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -302,7 +301,8 @@ class OddRepairsTest {
         Map<Integer, Map<NodeId, Long>> held = new TreeMap<>();
         SOME.stream().forEach(slot -> held.put(slot, Map.of(id(0), 5L, id(1), 2L)));
         SlotHoldings holdings = new SlotHoldings(held);
-        assertThat(FixPlanner.strayKeys(observation, holdings)).containsExactly(new SlotFinding.StrayKeys(id(1), SOME, 6));
+        assertThat(FixPlanner.strayKeys(observation, holdings))
+                .containsExactly(new SlotFinding.StrayKeys(id(1), SOME, 6));
         assertThat(FixPlanner.plan(new FixRequest(observation, holdings, Set.of()))
                         .plan()
                         .steps())

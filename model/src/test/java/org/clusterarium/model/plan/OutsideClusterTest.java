@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.clusterarium.model.plan.Clusters.id;
 
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +15,8 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -131,7 +131,8 @@ class OutsideClusterTest {
                 List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
         assertThat(Clusters.check(List.of(new NodeView(MASTER, split)), hosts))
                 .containsExactly(
-                        new PlacementFinding.MasterWithoutReplica(MASTER), new ReplicationFinding.SeveralMasters(List.of(MASTER, id(1))));
+                        new PlacementFinding.MasterWithoutReplica(MASTER),
+                        new ReplicationFinding.SeveralMasters(List.of(MASTER, id(1))));
     }
 
     /** INFO of a master that hung, and of the replica that took its place; the old one may have been restarted since. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.clusterarium.model.plan.Clusters.id;
 
-import org.clusterarium.model.check.PlacementFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -100,7 +99,8 @@ class PlanPreviewTest {
         assertThat(preview.movedKeys()).isEqualTo(OptionalLong.empty());
         assertThat(preview.movedBytes()).isEqualTo(OptionalLong.empty());
         assertThat(preview.nodes().stream().filter(NodeChange::isChanged)).hasSize(4);
-        assertThat(preview.risks()).containsExactly(new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(3))));
+        assertThat(preview.risks())
+                .containsExactly(new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(3))));
     }
 
     @Test

@@ -94,8 +94,7 @@ final class PackageRules {
                 .that()
                 .resideOutsideOfPackages(packages)
                 .should()
-                .callConstructorWhere(
-                        JavaAccess.Predicates.targetOwner(JavaClass.Predicates.assignableTo(type)))
+                .callConstructorWhere(JavaAccess.Predicates.targetOwner(JavaClass.Predicates.assignableTo(type)))
                 .because("a front door that judges by itself gives another verdict than the others");
     }
 

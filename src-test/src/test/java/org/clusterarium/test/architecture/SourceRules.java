@@ -104,7 +104,8 @@ final class SourceRules {
         private final SourcePositions positions;
         private final Findings findings;
 
-        Scanner(String file, CompilationUnitTree unit, SourcePositions positions, Findings findings) throws IOException {
+        Scanner(String file, CompilationUnitTree unit, SourcePositions positions, Findings findings)
+                throws IOException {
             this.file = file;
             this.source = unit.getSourceFile().getCharContent(true).toString();
             this.unit = unit;

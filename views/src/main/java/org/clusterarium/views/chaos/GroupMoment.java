@@ -58,10 +58,20 @@ final class GroupMoment {
         Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
         if (!cutOff.isEmpty()) {
             String cut = messages.get("moment.cutOff", String.join(", ", new TreeSet<>(cutOff)), cutOff.size());
-            return new MomentSentence(
-                    lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "");
+            // the cut of another host starts no failover, and what its Sentinel believes changes nothing
+            return hasMaster(cutOff, shown)
+                    ? new MomentSentence(
+                            lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "")
+                    : new MomentSentence(cut, served(shown, masters, names).now());
         }
         return served(shown, masters, names);
+    }
+
+    private static boolean hasMaster(Set<String> hosts, DeploymentSnapshot shown) {
+        return shown.hosts().stream()
+                .filter(host -> hosts.contains(host.host().name()))
+                .anyMatch(host ->
+                        shown.topology().masters().stream().map(ClusterNode::id).anyMatch(host.nodes()::contains));
     }
 
     private MomentSentence served(DeploymentSnapshot shown, List<String> masters, NodeNames names) {

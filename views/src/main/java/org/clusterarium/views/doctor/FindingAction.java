@@ -1,16 +1,16 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;

@@ -1,8 +1,5 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -17,7 +14,10 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterTopology;

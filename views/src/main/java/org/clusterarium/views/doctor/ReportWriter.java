@@ -1,7 +1,5 @@
 package org.clusterarium.views.doctor;
 
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +10,8 @@ import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.text.WireNames;

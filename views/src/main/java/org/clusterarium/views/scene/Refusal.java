@@ -1,9 +1,9 @@
 package org.clusterarium.views.scene;
 
-import org.clusterarium.model.check.ServiceFinding;
 import java.util.HashMap;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;

@@ -1,14 +1,13 @@
 package org.clusterarium.views.scene;
 
-import org.clusterarium.model.check.ReplicationFinding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;

@@ -1,15 +1,15 @@
 package org.clusterarium.views.words;
 
-import org.clusterarium.model.check.ConfigurationFinding;
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /** The nodes and slots that a finding is about. */

@@ -1,11 +1,5 @@
 package org.clusterarium.views.words;
 
-import org.clusterarium.model.check.ConfigurationFinding;
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,9 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -178,7 +178,8 @@ public final class FindingWords {
         if (improves) {
             return texts.get("help.WAIT");
         }
-        if (finding instanceof ConfigurationFinding.ConfigurationDiffers f && ConfigurationCheck.needsRestart(f.parameter())) {
+        if (finding instanceof ConfigurationFinding.ConfigurationDiffers f
+                && ConfigurationCheck.needsRestart(f.parameter())) {
             return texts.get("ConfigurationDiffers.help.restart");
         }
         if (finding instanceof PlacementFinding.ReplicaOfNoMaster) {
@@ -248,7 +249,8 @@ public final class FindingWords {
             case SlotFinding.OfOpenSlot f -> open(f.node(), f.slot());
             case SlotFinding.ViewsDisagree f -> of(f.groups().size());
             case SlotFinding.EpochCollision f -> of(nodes(f.masters()), Long.toString(f.epoch()));
-            case SlotFinding.EpochsDiffer f -> of(Long.toString(f.lowest()), Long.toString(f.highest()), nodes(f.behind()));
+            case SlotFinding.EpochsDiffer f ->
+                of(Long.toString(f.lowest()), Long.toString(f.highest()), nodes(f.behind()));
         };
     }
 
@@ -312,8 +314,10 @@ public final class FindingWords {
             case ReplicationFinding.ReplicaCopies f -> of(node(f.replica()), node(f.master()));
             case ReplicationFinding.ReplicaRefusesWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.count(f.errors()));
-            case ReplicationFinding.ReplicaLags f -> of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
-            case ReplicationFinding.OutsiderCopies f -> of(node(f.master()), f.outsider().hostAndPort());
+            case ReplicationFinding.ReplicaLags f ->
+                of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
+            case ReplicationFinding.OutsiderCopies f ->
+                of(node(f.master()), f.outsider().hostAndPort());
         };
     }
 

@@ -2,12 +2,11 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.MembershipFinding;
 import java.util.List;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;

@@ -2,8 +2,6 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.ReplicationFinding;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +12,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;

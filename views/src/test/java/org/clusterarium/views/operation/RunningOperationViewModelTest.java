@@ -5,12 +5,11 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6381;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
-import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;

@@ -8,7 +8,6 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import static org.clusterarium.views.SampleDeployment.KILL;
 import static org.clusterarium.views.SampleDeployment.PROMOTION;
 
-import org.clusterarium.model.check.ServiceFinding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.assertj.core.data.Offset;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.plan.Plan.SlotMove;

@@ -2,10 +2,6 @@ package org.clusterarium.views.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.ConfigurationFinding;
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.Constructor;
@@ -18,8 +14,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.text.RecordFile;

@@ -1,12 +1,12 @@
 package org.clusterarium.app.cli.base;
 
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
 

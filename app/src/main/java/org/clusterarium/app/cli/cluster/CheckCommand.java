@@ -1,6 +1,5 @@
 package org.clusterarium.app.cli.cluster;
 
-import org.clusterarium.model.check.SlotFinding;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;

@@ -1,6 +1,5 @@
 package org.clusterarium.app.cli.operation;
 
-import org.clusterarium.model.check.SlotFinding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.clusterarium.app.launch.Console;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;

@@ -43,7 +43,8 @@ public final class FailureText {
     /** The deepest cause decides, as far as it is one that we know; those around it only say that connecting failed. */
     static TroubleKind kind(Throwable failure) {
         TroubleKind kind = TroubleKind.LOST;
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        // a deeper cause of an unknown host is about the name server
+        for (Throwable cause = failure; cause != null && kind != TroubleKind.UNKNOWN_HOST; cause = cause.getCause()) {
             kind = kindOf(cause).orElse(kind);
         }
         return kind;

@@ -15,7 +15,6 @@ import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandText;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
-import org.clusterarium.views.console.ConsoleViewModel.Entry;
 
 /** The last commands of one gateway, in memory. Polls have a budget of their own: they would push out everything else. */
 public final class RecentCommands implements CommandLog, ExchangeListener {

@@ -1,9 +1,5 @@
 package org.clusterarium.app.engine.session;
 
-import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.MembershipFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.HealthEvidence;
 import org.clusterarium.model.health.HealthRules;
 import org.clusterarium.model.plan.ClusterSurvey;

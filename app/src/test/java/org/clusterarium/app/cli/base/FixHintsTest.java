@@ -2,10 +2,10 @@ package org.clusterarium.app.cli.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.SlotFinding;
 import java.util.List;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;

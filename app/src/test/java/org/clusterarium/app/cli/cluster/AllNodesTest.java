@@ -50,6 +50,8 @@ class AllNodesTest {
     @Test
     void aSlowScriptIsFoundAndItsArgumentsAreHidden() {
         cluster.everywhere("CONFIG", "SET", "slowlog-log-slower-than", "5000");
+        // the test uses a connection of the program, which has its name
+        cluster.send(1, "CLIENT", "SETNAME", "");
         cluster.send(1, "EVAL", "for i=1,100000 do redis.sha1hex('') end", "0", "me@example.org");
 
         run("cluster slowlog " + seed);

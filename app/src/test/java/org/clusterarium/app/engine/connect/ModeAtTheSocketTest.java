@@ -119,6 +119,10 @@ class ModeAtTheSocketTest {
             "xlen",
             "zcard");
 
+    /** Each connection names itself with exactly these words. */
+    private static final Set<String> GREETING =
+            Set.of("hello 2 setname clusterarium", "client setinfo lib-name clusterarium");
+
     private static final Set<String> ADMINISTRATION = Set.of(
             "acl|deluser",
             "acl|load",
@@ -298,7 +302,9 @@ class ModeAtTheSocketTest {
                 position = end + 2 + length + 2;
             }
             boolean container = words.size() > 1 && HARMLESS_CONTAINERS.contains(words.get(0));
-            names.add(container ? words.get(0) + "|" + words.get(1) : words.get(0));
+            if (!GREETING.contains(String.join(" ", words))) {
+                names.add(container ? words.get(0) + "|" + words.get(1) : words.get(0));
+            }
         }
         return names;
     }

@@ -40,6 +40,10 @@ class SocketTransportTest {
         Visit(ServerSocket server) throws IOException {
             socket = server.accept();
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+            for (String greeting : List.of("HELLO 2 SETNAME clusterarium", "CLIENT SETINFO LIB-NAME clusterarium")) {
+                assertThat(heard()).isEqualTo(greeting);
+                say("+OK");
+            }
         }
 
         /** The next command in words. */

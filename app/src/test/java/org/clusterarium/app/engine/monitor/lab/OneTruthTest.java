@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.monitor.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.SlotFinding;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -10,11 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.Situation;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;

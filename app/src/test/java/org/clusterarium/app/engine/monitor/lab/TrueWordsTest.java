@@ -2,15 +2,14 @@ package org.clusterarium.app.engine.monitor.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.MembershipFinding;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;

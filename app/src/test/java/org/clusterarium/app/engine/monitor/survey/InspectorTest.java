@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.clusterarium.model.check.ConfigurationFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +12,7 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RealRedis;
-import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
