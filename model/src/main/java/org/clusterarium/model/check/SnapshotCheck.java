@@ -128,7 +128,7 @@ public final class SnapshotCheck {
         }
     }
 
-    /** Sentinels need some seconds to miss a master. Nobody should promote a replica by hand meanwhile. */
+    /** Sentinels need some seconds to miss a master. The user should not promote a replica by hand meanwhile. */
     private void checkWatched() {
         SentinelReports reports = now.sentinels();
         for (String name : reports.masterNames()) {

@@ -236,9 +236,15 @@ public final class CommandPolicy {
 
     /** How long the reply can be. */
     public static ReplyBound bound(NodeCommand command) {
-        return changesNothing(command) && !tellsValues(command) && !GROWING.contains(command.words())
-                ? ReplyBound.QUESTION
-                : ReplyBound.DATA;
+        boolean isShort = changesNothing(command) && !tellsValues(command) && !GROWING.contains(command.words());
+        return isShort || isGreeting(command) ? ReplyBound.QUESTION : ReplyBound.DATA;
+    }
+
+    /** These commands begin each connection, so any program that listens on the port can answer them. */
+    private static boolean isGreeting(NodeCommand command) {
+        return command.name().equals("AUTH")
+                || command.name().equals("HELLO")
+                || command.words().equals("CLIENT SETINFO");
     }
 
     private static boolean isNamed(Map<String, Set<String>> list, NodeCommand command) {

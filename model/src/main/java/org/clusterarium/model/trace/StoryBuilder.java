@@ -354,7 +354,7 @@ final class StoryBuilder {
             int count = voters.merge(vote.candidate(), 1, Integer::sum);
             tellVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
         } else if (event instanceof Promoted promoted) {
-            // without Sentinels or a cluster, a second master has replaced nobody
+            // without Sentinels or a cluster, a second master is no takeover
             if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
                 tellPromotion(promoted);
                 tellSplit(promoted.formerMaster(), promoted.node(), event);

@@ -16,7 +16,6 @@ import org.clusterarium.simulator.forecast.Forecaster;
 import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -59,10 +58,7 @@ public final class LearningScenes {
         window.lesson()
                 .open(LessonCatalog.lesson("a-host-dies", window.language().get()));
         window.lesson().turn(1);
-        window.lesson().current().blocks().stream()
-                .filter(Lesson.Question.class::isInstance)
-                .flatMap(block -> ((Lesson.Question) block).choices().stream())
-                .forEach(choice -> window.lesson().vote(choice, choice.isRight() ? 9 : 4));
+        window.lesson().current().choices().forEach(choice -> window.lesson().vote(choice, choice.isRight() ? 9 : 4));
     }
 
     /** The lab is there already. */

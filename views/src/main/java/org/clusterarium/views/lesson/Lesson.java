@@ -32,6 +32,22 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
                     .map(block -> ((Trial) block).experiment())
                     .findFirst();
         }
+
+        /** The answers to the question of the page; empty if it has none. */
+        public List<Choice> choices() {
+            return blocks.stream()
+                    .filter(Question.class::isInstance)
+                    .flatMap(block -> ((Question) block).choices().stream())
+                    .toList();
+        }
+
+        /** The challenge of the page, if it has one. */
+        public Optional<Challenge> challenge() {
+            return blocks.stream()
+                    .filter(Goal.class::isInstance)
+                    .map(block -> ((Goal) block).challenge())
+                    .findFirst();
+        }
     }
 
     /** A part of a page. */

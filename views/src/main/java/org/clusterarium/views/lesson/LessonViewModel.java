@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -141,9 +140,9 @@ public final class LessonViewModel {
     }
 
     private void carryOver(Page from, Page to) {
-        List<Choice> choices = choices(to);
+        List<Choice> choices = to.choices();
         for (int i = 0; i < choices.size(); i++) {
-            votes.put(choices.get(i), votes(choices(from).get(i)));
+            votes.put(choices.get(i), votes(from.choices().get(i)));
         }
         from.experiment().map(runs::get).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
     }
@@ -275,12 +274,12 @@ public final class LessonViewModel {
         Optional<Experiment> experiment = current().experiment();
         return experiment.isPresent()
                 ? run(experiment.get()).filter(this::isOver).isPresent()
-                : choices().stream().anyMatch(choice -> votes(choice) > 0);
+                : current().choices().stream().anyMatch(choice -> votes(choice) > 0);
     }
 
     /** Whether a question is open, so that nothing may tell its answer yet. */
     public boolean isAsking() {
-        return beside.get() && !choices().isEmpty() && !isRevealed();
+        return beside.get() && !current().choices().isEmpty() && !isRevealed();
     }
 
     /** Turns the sentence of a moment into the large sentence beside the lesson. */
@@ -292,7 +291,7 @@ public final class LessonViewModel {
     private boolean asksNext() {
         return lesson.get().stream()
                 .flatMap(given -> given.pages().stream().skip(page.get() + 1L).limit(1))
-                .anyMatch(next -> !choices(next).isEmpty());
+                .anyMatch(next -> !next.choices().isEmpty());
     }
 
     private Optional<ExperimentRun.Result> latestResult() {
@@ -310,10 +309,8 @@ public final class LessonViewModel {
                     .flatMapToLong(driver -> driver.run().endMicros().stream())
                     .max()
                     .orElse(0);
-            attempt = lab.flatMap(own -> current().blocks().stream()
-                    .flatMap(block -> block instanceof Lesson.Goal goal ? Stream.of(goal) : Stream.empty())
-                    .findFirst()
-                    .map(goal -> new ChallengeViewModel(goal.challenge(), own, since, this::changed)));
+            attempt = lab.flatMap(
+                    own -> current().challenge().map(goal -> new ChallengeViewModel(goal, own, since, this::changed)));
         }
         return attempt;
     }
@@ -332,22 +329,10 @@ public final class LessonViewModel {
                 .ifPresent(terminal -> terminal.type(line));
     }
 
-    private List<Choice> choices() {
-        return choices(current());
-    }
-
-    /** The answers to the question of a page, if it has one. */
-    private static List<Choice> choices(Page page) {
-        return page.blocks().stream()
-                .filter(Lesson.Question.class::isInstance)
-                .flatMap(block -> ((Lesson.Question) block).choices().stream())
-                .toList();
-    }
-
     /** One more vote for an answer, counted from 1; does nothing if there is none of this number. */
     public void vote(int number) {
-        if (beside.get() && number >= 1 && number <= choices().size()) {
-            vote(choices().get(number - 1), 1);
+        if (beside.get() && number >= 1 && number <= current().choices().size()) {
+            vote(current().choices().get(number - 1), 1);
         }
     }
 

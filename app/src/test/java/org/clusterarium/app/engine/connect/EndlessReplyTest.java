@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -27,15 +28,17 @@ class EndlessReplyTest {
             Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofMillis(10), Duration.ofMillis(10));
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /** Begins a reply to the first command, and goes on until the client hangs up. */
-    private record Server(ServerSocket socket, String begin, String rest, long pauseNanos, AtomicLong sent)
+    /** Begins a reply to the greeting, or to the first command after it, and goes on until the client hangs up. */
+    private record Server(
+            ServerSocket socket, String begin, String rest, long pauseNanos, boolean greets, AtomicLong sent)
             implements AutoCloseable {
-        static Server start(String begin, String rest, long pauseNanos) throws IOException {
+        static Server start(String begin, String rest, long pauseNanos, boolean greets) throws IOException {
             Server server = new Server(
                     new ServerSocket(0, 10, InetAddress.getLoopbackAddress()),
                     begin,
                     rest,
                     pauseNanos,
+                    greets,
                     new AtomicLong());
             Thread.ofVirtual().start(server::serve);
             return server;
@@ -43,8 +46,12 @@ class EndlessReplyTest {
 
         private void serve() {
             try (Socket client = socket.accept()) {
-                client.getInputStream().read();
                 OutputStream out = client.getOutputStream();
+                for (NodeCommand greeting : greets ? ClientName.COMMANDS : List.<NodeCommand>of()) {
+                    client.getInputStream().skipNBytes(greeting.encoded().length);
+                    out.write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
+                }
+                client.getInputStream().read();
                 out.write(begin.getBytes(StandardCharsets.US_ASCII));
                 byte[] chunk = rest.getBytes(StandardCharsets.US_ASCII);
                 while (true) {
@@ -80,7 +87,12 @@ class EndlessReplyTest {
         "false, '*2000000000\r\n', '$20\r\n12345678901234567890\r\n'"
     })
     void whoNeverEndsAnAnswerIsHungUpOn(boolean isBrief, String begin, String part) throws IOException {
-        try (Server server = Server.start(begin, part.repeat(CHUNK_BYTES / part.length()), 0);
+        assertHungUpOn(isBrief, begin, part, false);
+        assertHungUpOn(isBrief, begin, part, true);
+    }
+
+    private static void assertHungUpOn(boolean isBrief, String begin, String part, boolean greets) throws IOException {
+        try (Server server = Server.start(begin, part.repeat(CHUNK_BYTES / part.length()), 0, greets);
                 ServerGateway gateway = gateway(isBrief, LIMITS)) {
             assertThat(ask(gateway, server))
                     .isInstanceOfSatisfying(
@@ -93,10 +105,10 @@ class EndlessReplyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true", "false"})
-    void whoSendsByteByByteDoesNotAnswer(boolean isBrief) throws IOException {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void whoSendsByteByByteDoesNotAnswer(boolean isBrief, boolean greets) throws IOException {
         GatewayLimits impatient = LIMITS.withCommandTimeout(Duration.ofMillis(200));
-        try (Server server = Server.start("$1000000\r\n", "x", 10_000_000);
+        try (Server server = Server.start("$1000000\r\n", "x", 10_000_000, greets);
                 ServerGateway gateway = gateway(isBrief, impatient)) {
             assertThat(ask(gateway, server))
                     .isInstanceOfSatisfying(

@@ -50,7 +50,7 @@ public final class RunningStep {
         io.requestStop();
     }
 
-    /** Tells the step that the person for whom it waits has said to go on. */
+    /** Tells a step that waits for the user that the user wants to continue. */
     public void proceed() {
         io.proceed();
     }
