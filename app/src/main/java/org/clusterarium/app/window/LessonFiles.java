@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lessons that teachers write themselves: the window shows each change as soon as it is saved. */
 final class LessonFiles extends WindowFiles {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Supplier<byte[]> picture;
     private volatile @Nullable Path watched;
@@ -57,7 +57,7 @@ final class LessonFiles extends WindowFiles {
                         isGiven |= show(file, text, !isGiven);
                         before = text;
                     }
-                    Thread.sleep(BETWEEN_LOOKS);
+                    Thread.sleep(POLL_INTERVAL);
                 }
             } catch (IOException e) {
                 tell(file.getFileName() + ": " + Failures.message(e));

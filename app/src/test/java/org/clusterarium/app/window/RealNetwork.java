@@ -24,7 +24,7 @@ final class RealNetwork implements AutoCloseable {
     /** From the port that a server announces to the one on which it listens. */
     static final int BEHIND = 100;
 
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
     /** The client writes every 25 ms. */
     private static final int BATCHES_IN_A_DELAY = 3;
 
@@ -121,7 +121,7 @@ final class RealNetwork implements AutoCloseable {
                     while (System.nanoTime() - packet.dueNanos() < 0
                             || packet.isHeld() && !from.isClosed()
                             || isBetweenHosts && cutOff.contains(ip(from)) != cutOff.contains(ip(to))) {
-                        LockSupport.parkNanos(LOOK_NANOS);
+                        LockSupport.parkNanos(POLL_NANOS);
                     }
                     if (packet.bytes().length == 0 || from.isClosed()) {
                         break;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that arrives on a connection, its beginning and its end included, passes when the {@link NodeNetwork} lets it, in order. */
 final class Arrivals extends ChannelDuplexHandler {
-    private static final long LOOK_AGAIN_NANOS = 10_000_000;
+    private static final long POLL_NANOS = 10_000_000;
     /** So much waits here; the rest waits at the sender, as if its window were full. */
     private static final long MAX_BYTES = 1 << 20;
 
@@ -101,7 +101,7 @@ final class Arrivals extends ChannelDuplexHandler {
         waiting.add(new Arrival(passing, bytes, System.nanoTime() + delayNanos));
         waitingBytes += bytes;
         if (waiting.size() == 1) {
-            lookAgain(context, route.isCut() ? LOOK_AGAIN_NANOS : delayNanos);
+            lookAgain(context, route.isCut() ? POLL_NANOS : delayNanos);
         }
     }
 
@@ -129,7 +129,7 @@ final class Arrivals extends ChannelDuplexHandler {
         passDue();
         Arrival next = waiting.peek();
         if (next != null) {
-            lookAgain(context, route.isCut() ? LOOK_AGAIN_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
+            lookAgain(context, route.isCut() ? POLL_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
         } else if (!context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(true);
         }

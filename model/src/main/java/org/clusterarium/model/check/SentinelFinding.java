@@ -18,16 +18,16 @@ public sealed interface SentinelFinding extends Finding {
      * The master does not answer: clients cannot write until a replica has taken over.
      *
      * @param hindrance why no replica can take over; NONE if one can
-     * @param heirs replicas of which one takes over
+     * @param successors replicas of which one takes over
      * @param downAfterMillis for so long Sentinels wait before they begin
      */
     @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("WatchedMasterDown")
     record MasterDown(
-            String master, NodeId server, FailoverOutlook.Hindrance hindrance, List<NodeId> heirs, long downAfterMillis)
+            String master, NodeId server, FailoverOutlook.Hindrance hindrance, List<NodeId> successors, long downAfterMillis)
             implements SentinelFinding {
         public MasterDown {
-            heirs = List.copyOf(heirs);
+            successors = List.copyOf(successors);
         }
 
         @Override

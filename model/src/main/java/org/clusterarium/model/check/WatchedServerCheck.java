@@ -56,7 +56,7 @@ final class WatchedServerCheck {
                 name,
                 idOf(master.instance()),
                 outlook.hindrance(),
-                outlook.heirs().stream().map(AddressId::of).toList(),
+                outlook.successors().stream().map(AddressId::of).toList(),
                 master.settings().downAfterMillis());
     }
 

@@ -19,7 +19,7 @@ final class NodeSymptoms {
     private final Consumer<Symptom> report;
     private final Map<NodeId, Symptom> lost = new HashMap<>();
     /** The lost master of each replica that could take over. */
-    private final Map<NodeId, NodeId> heirs = new HashMap<>();
+    private final Map<NodeId, NodeId> successors = new HashMap<>();
 
     private final Set<NodeId> removed = new HashSet<>();
     /** By the lost master, as it was before. */
@@ -89,7 +89,7 @@ final class NodeSymptoms {
                                 : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id)))));
         if (wasServing) {
             int slots = node.slots().size();
-            before.replicasOf(id).forEach(replica -> heirs.put(replica.id(), id));
+            before.replicasOf(id).forEach(replica -> successors.put(replica.id(), id));
             unserved.put(
                     node,
                     begin(Symptom.of(
@@ -99,11 +99,11 @@ final class NodeSymptoms {
 
     /** Only replicas of a lost master count: a planned failover is no incident. */
     private void noteTakeovers(Sighting now, long changeMicros) {
-        heirs.values().removeIf(master -> !lost.containsKey(master));
+        successors.values().removeIf(master -> !lost.containsKey(master));
         for (ClusterNode node : now.topology().masters()) {
-            NodeId master = heirs.get(node.id());
+            NodeId master = successors.get(node.id());
             if (master != null && now.topology().isServing(node)) {
-                heirs.values().removeIf(master::equals);
+                successors.values().removeIf(master::equals);
                 noteTakeover(node.id(), master, changeMicros);
             }
         }

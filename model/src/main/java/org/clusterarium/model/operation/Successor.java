@@ -24,11 +24,11 @@ public final class Successor {
                             .filter(ClusterNode::isUsable)
                             .filter(master -> !wasMasterBeside(master, before)));
         }
-        List<ClusterNode> heirs = before.replicasOf(node).stream()
+        List<ClusterNode> successors = before.replicasOf(node).stream()
                 .flatMap(replica -> now.node(replica.id()).stream())
                 .filter(replica -> replica.isMaster() && replica.isUsable())
                 .toList();
-        return heirs.size() == 1 ? Optional.of(heirs.get(0)) : Optional.empty();
+        return successors.size() == 1 ? Optional.of(successors.get(0)) : Optional.empty();
     }
 
     /**

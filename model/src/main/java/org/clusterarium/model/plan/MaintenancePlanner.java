@@ -69,9 +69,9 @@ public final class MaintenancePlanner {
                 .toList();
         nodes.stream().filter(node -> !picture.topology().isServing(node)).forEach(planner::handOver);
         nodes.stream().filter(picture.topology()::isServing).forEach(master -> {
-            ClusterNode heir = FailoverPlanner.best(planner.now, master, replica -> true)
+            ClusterNode successor = FailoverPlanner.best(planner.now, master, replica -> true)
                     .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR, master.id()));
-            planner.promote(master.id(), heir.id());
+            planner.promote(master.id(), successor.id());
             planner.handOver(master);
         });
         planner.order(hosts).forEach(host -> planner.restartSentinels(host, false));
@@ -81,12 +81,12 @@ public final class MaintenancePlanner {
     /**
      * These replicas become masters again, one after the other, by orderly failovers.
      *
-     * @param heirs at most one of each shard; those that are no replicas any more are left out
+     * @param successors at most one of each shard; those that are no replicas any more are left out
      */
-    public static Plan failBack(ClusterPicture picture, List<NodeId> heirs) {
+    public static Plan failBack(ClusterPicture picture, List<NodeId> successors) {
         MaintenancePlanner planner = new MaintenancePlanner(picture, "", PlanKind.FAILOVER);
-        for (NodeId heir : heirs) {
-            picture.member(heir).masterId().ifPresent(master -> planner.failOver(master, heir));
+        for (NodeId successor : successors) {
+            picture.member(successor).masterId().ifPresent(master -> planner.failOver(master, successor));
         }
         return planner.end(false);
     }
@@ -138,10 +138,10 @@ public final class MaintenancePlanner {
         List<ClusterNode> there = on(host);
         for (ClusterNode master : there) {
             if (now.topology().isServing(master)) {
-                ClusterNode heir = FailoverPlanner.best(
+                ClusterNode successor = FailoverPlanner.best(
                                 now, master, replica -> !now.hostOf(replica).equals(host))
                         .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR_ELSEWHERE, master.id(), host));
-                failOver(master.id(), heir.id());
+                failOver(master.id(), successor.id());
             }
         }
         handOver(host, there.stream().map(ClusterNode::id).toList());
@@ -196,14 +196,14 @@ public final class MaintenancePlanner {
         }
     }
 
-    private void failOver(NodeId master, NodeId heir) {
-        promote(master, heir);
-        plan.add(new PlanStep.AwaitReplica(master, heir));
+    private void failOver(NodeId master, NodeId successor) {
+        promote(master, successor);
+        plan.add(new PlanStep.AwaitReplica(master, successor));
     }
 
-    private void promote(NodeId master, NodeId heir) {
+    private void promote(NodeId master, NodeId successor) {
         ClusterNode former = now.topology().node(master).orElseThrow();
-        FailoverPlanner.promote(now, heir, former, FailoverMode.ORDERLY).forEach(plan::add);
+        FailoverPlanner.promote(now, successor, former, FailoverMode.ORDERLY).forEach(plan::add);
         plan.awaitAgreement(picture.topology().nodes().size());
         now = picture.with(Projection.after(picture.topology(), plan.build()));
     }

@@ -56,7 +56,7 @@ final class SentinelFailover {
     }
 
     /** The replica that Sentinels would choose among some. */
-    Optional<ClusterNode> heir(ClusterPicture picture, Predicate<ClusterNode> filter) {
+    Optional<ClusterNode> successor(ClusterPicture picture, Predicate<ClusterNode> filter) {
         return Stream.concat(
                         group.promotableReplicas().stream().map(ReplicaReport::instance), Stream.of(group.instance()))
                 .map(SentinelFailover::idOf)
@@ -93,12 +93,12 @@ final class SentinelFailover {
 
     /** Whether its priority decides; equal ones leave it to the data, which change all the time. */
     private boolean isFirstChoice(NodeId replica) {
-        List<ReplicaReport> heirs = group.promotableReplicas();
+        List<ReplicaReport> successors = group.promotableReplicas();
         return idOf(group.instance()).equals(former)
-                && !heirs.isEmpty()
-                && idOf(heirs.getFirst().instance()).equals(replica)
-                && (heirs.size() == 1
-                        || heirs.getFirst().priority() < heirs.get(1).priority());
+                && !successors.isEmpty()
+                && idOf(successors.getFirst().instance()).equals(replica)
+                && (successors.size() == 1
+                        || successors.getFirst().priority() < successors.get(1).priority());
     }
 
     private List<SentinelStep.Prefer> preferences(NodeId chosen) {

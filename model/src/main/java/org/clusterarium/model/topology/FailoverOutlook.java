@@ -19,7 +19,7 @@ import java.util.Set;
  * @param needed so many of them are needed
  * @param quorum so many of them must agree that the master is down
  * @param spare any so many more Sentinels may be lost until there would be no failover; 0 also if there would be none now
- * @param heirs the replica that would take over; several if the one that has received most by then would, sorted by their addresses. If they are the
+ * @param successors the replica that would take over; several if the one that has received most by then would, sorted by their addresses. If they are the
  *     hindrance, only those that are
  * @param unfit why each of the other replicas could not, by address; those that could are left out
  */
@@ -30,7 +30,7 @@ public record FailoverOutlook(
         int needed,
         int quorum,
         int spare,
-        List<NodeAddress> heirs,
+        List<NodeAddress> successors,
         Map<NodeAddress, ReplicaFitness> unfit) {
     private static final Set<String> BEFORE_CHOICE = Set.of("wait_start", "select_slave");
 
@@ -59,7 +59,7 @@ public record FailoverOutlook(
     }
 
     public FailoverOutlook {
-        heirs = List.copyOf(heirs);
+        successors = List.copyOf(successors);
         unfit = Map.copyOf(unfit);
     }
 
@@ -96,7 +96,7 @@ public record FailoverOutlook(
                 master.neededSentinels(),
                 master.settings().quorum(),
                 spare(opinions),
-                heirs(master, reports, hindrance),
+                successors(master, reports, hindrance),
                 unfit);
     }
 
@@ -150,7 +150,7 @@ public record FailoverOutlook(
     }
 
     /** Those that would take over, or, if an order to them is the hindrance, those that it hinders. */
-    private static List<NodeAddress> heirs(MasterReport master, SentinelReports reports, Hindrance hindrance) {
+    private static List<NodeAddress> successors(MasterReport master, SentinelReports reports, Hindrance hindrance) {
         boolean isOfOrder = hindrance.compareTo(Hindrance.NO_FIT_REPLICA) > 0;
         return ReplicaFitness.firstChoices(master).stream()
                 .filter(choice -> !isOfOrder || ofOrder(choice, reports) == hindrance)

@@ -69,12 +69,12 @@ public enum ReplicaFitness {
      * bytes more say nothing.
      */
     static List<ReplicaReport> firstChoices(MasterReport master) {
-        List<ReplicaReport> heirs = promotableReplicas(master);
-        return heirs.stream()
-                .filter(heir -> heir == heirs.get(0)
-                        || heir.priority() == heirs.get(0).priority()
-                                && heir.linkDownMillis() == 0
-                                && heirs.get(0).linkDownMillis() == 0)
+        List<ReplicaReport> successors = promotableReplicas(master);
+        return successors.stream()
+                .filter(successor -> successor == successors.get(0)
+                        || successor.priority() == successors.get(0).priority()
+                                && successor.linkDownMillis() == 0
+                                && successors.get(0).linkDownMillis() == 0)
                 .toList();
     }
 

@@ -45,7 +45,7 @@ public final class ShardNumbering {
                         .thenComparing(ClusterNode.BY_LOWEST_SLOT))
                 .toList();
         Map<NodeId, Integer> next = new TreeMap<>();
-        heirs(owners).forEach((number, heir) -> next.put(heir.id(), number));
+        successors(owners).forEach((number, successor) -> next.put(successor.id(), number));
         TreeSet<Integer> taken = new TreeSet<>(next.values());
         for (ClusterNode owner : owners) {
             if (!next.containsKey(owner.id())) {
@@ -71,15 +71,15 @@ public final class ShardNumbering {
     }
 
     /** If several masters had the same number, the one with most of its slots keeps it. */
-    private Map<Integer, ClusterNode> heirs(List<ClusterNode> owners) {
-        Map<Integer, ClusterNode> heirs = new TreeMap<>();
+    private Map<Integer, ClusterNode> successors(List<ClusterNode> owners) {
+        Map<Integer, ClusterNode> successors = new TreeMap<>();
         for (ClusterNode owner : owners) {
             int number = of(owner.id());
             if (number != NONE) {
-                heirs.merge(number, owner, (one, other) -> shared(other, number) > shared(one, number) ? other : one);
+                successors.merge(number, owner, (one, other) -> shared(other, number) > shared(one, number) ? other : one);
             }
         }
-        return heirs;
+        return successors;
     }
 
     private int shared(ClusterNode owner, int number) {

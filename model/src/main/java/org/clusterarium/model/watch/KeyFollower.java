@@ -39,7 +39,7 @@ public final class KeyFollower {
     private final ClusterGateway onlooker;
     private volatile boolean isFollowing;
     private List<Object> recorded = List.of();
-    private long recordedLookMicros;
+    private long recordedPollMicros;
 
     /**
      * @param timeline of the lab; it may have a key from an earlier run
@@ -161,13 +161,13 @@ public final class KeyFollower {
     /** Answers can be overtaken by a later look, or by a write. */
     private synchronized void record(KeyTrail asked, List<KeyCopy> copies, long askedMicros) {
         List<Object> news = List.of(asked.latest(), asked.lastFaultMicros(), copies);
-        boolean isOvertaken = askedMicros < recordedLookMicros
+        boolean isOvertaken = askedMicros < recordedPollMicros
                 || asked.latest().reply() == KeyReply.PENDING
                         && askedMicros - asked.latest().timeMicros() < ANSWER_MICROS
                 || timeline.events(askedMicros + 1, Long.MAX_VALUE).stream().anyMatch(KeyCommand.class::isInstance);
         if (!isOvertaken && !news.equals(recorded)) {
             recorded = news;
-            recordedLookMicros = askedMicros;
+            recordedPollMicros = askedMicros;
             timeline.append(new KeyCopies(nowMicros.getAsLong(), asked.key(), copies));
         }
     }

@@ -54,7 +54,7 @@ class FailoverOutlookTest {
 
         assertThat(with(reports, heir, denied)).isEqualTo(Hindrance.NO_RIGHTS);
         assertThat(FailoverOutlook.of(reports.with(Map.of(heir, denied)), Sentinels.NAME)
-                        .heirs())
+                        .successors())
                 .containsExactly(Sentinels.server(3));
         assertThat(with(reports, heir, renamed)).isEqualTo(Hindrance.RENAMED_COMMANDS);
         assertThat(with(reports, heir, empty)).isEqualTo(Hindrance.NO_DATA);
@@ -81,10 +81,10 @@ class FailoverOutlookTest {
 
     @Test
     void theReplicaWithMostDataTakesOverUnlessPrioritiesSayOtherwise() {
-        assertThat(outlook(new Sentinels(3)).heirs())
+        assertThat(outlook(new Sentinels(3)).successors())
                 .as("either, for each was read at another moment")
                 .containsExactly(Sentinels.server(2), Sentinels.server(3));
-        assertThat(outlook(new Sentinels(3).linkDown(1_000)).heirs())
+        assertThat(outlook(new Sentinels(3).linkDown(1_000)).successors())
                 .as("nobody gets more data")
                 .containsExactly(Sentinels.server(3));
         FailoverOutlook never = outlook(new Sentinels(3).priority(0));

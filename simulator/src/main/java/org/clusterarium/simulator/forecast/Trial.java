@@ -22,7 +22,7 @@ import org.clusterarium.simulator.virtual.VirtualRun;
 /** One run: the cluster forms, suffers the blow at a moment that chance chooses, and has the time that a failover takes. */
 final class Trial implements SimulationObserver {
     private static final long SECOND = 1_000_000;
-    private static final long LOOK_EVERY = 100_000;
+    private static final long POLL_MICROS = 100_000;
     /** Writes go on for so long after an outage before it counts as over for good. */
     private static final long CALM = SECOND / 2;
     /** Writes that the dead masters acknowledged so shortly before the blow may not have reached a replica. */
@@ -73,7 +73,7 @@ final class Trial implements SimulationObserver {
         long end = blowMicros + scenario.stage().recoveryMillis() * 1_000;
         long calmSince = Long.MAX_VALUE;
         while (run.simulation().nowMicros() < end) {
-            run.runFor(LOOK_EVERY);
+            run.runFor(POLL_MICROS);
             long now = run.simulation().nowMicros();
             calmSince = run.isOut() ? Long.MAX_VALUE : Math.min(calmSince, now);
             if (calmSince != Long.MAX_VALUE && now >= Math.max(suspicion, calmSince + CALM)) {
@@ -89,7 +89,7 @@ final class Trial implements SimulationObserver {
 
     private OptionalLong lostWrites() {
         CompletableFuture<ProbeReport> found = run.verifySince(blowMicros - UNSAFE);
-        run.runFor(SECOND + LOOK_EVERY);
+        run.runFor(SECOND + POLL_MICROS);
         return found.isDone() && !found.isCompletedExceptionally()
                 ? found.join().lost()
                 : OptionalLong.empty();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Relay implements AutoCloseable {
     private static final BiPredicate<Server, Server> NOWHERE = (one, other) -> false;
     private static final int BACKLOG = 511;
-    private static final long LOOK_MILLIS = 10;
+    private static final long POLL_MILLIS = 10;
     /** Servers speak as soon as they are connected. A caller that is silent for so long is the application. */
     private static final int SILENCE_MILLIS = 500;
 
@@ -176,7 +176,7 @@ final class Relay implements AutoCloseable {
 
         private void awaitPassage() {
             while (!hasEnded.get() && isHeld()) {
-                Logbook.pause(LOOK_MILLIS);
+                Logbook.pause(POLL_MILLIS);
             }
         }
 

@@ -64,18 +64,18 @@ final class PlacementRepair {
         if (operations == null || !moment.live().get() || !isSettled(now)) {
             return;
         }
-        List<NodeId> heirs = displaced(now);
+        List<NodeId> successors = displaced(now);
         boolean isBusy =
                 operations.current().filter(last -> last.state().isUnderWay()).isPresent();
-        if (isBusy || !heirs.stream().allMatch(heir -> sentinelsWouldPromote(now, heir))) {
+        if (isBusy || !successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
             return;
         }
         cancel();
-        if (!heirs.isEmpty()) {
+        if (!successors.isEmpty()) {
             operations
                     .survey(Set.of())
                     .thenCompose(seen ->
-                            operations.start(MaintenancePlanner.failBack(seen.picture(), heirs), OperationPace.FULL))
+                            operations.start(MaintenancePlanner.failBack(seen.picture(), successors), OperationPace.FULL))
                     .whenComplete((begun, failure) -> {
                         if (failure != null) {
                             windowThread.execute(() -> onFailure.accept(failure));
@@ -94,11 +94,11 @@ final class PlacementRepair {
     }
 
     /** Sentinels learn that a server is a fit replica some seconds after it has become one. */
-    private static boolean sentinelsWouldPromote(DeploymentSnapshot now, NodeId heir) {
-        return now.topology().node(heir).flatMap(node -> now.sentinels().nameOf(node.address())).stream()
+    private static boolean sentinelsWouldPromote(DeploymentSnapshot now, NodeId successor) {
+        return now.topology().node(successor).flatMap(node -> now.sentinels().nameOf(node.address())).stream()
                 .flatMap(name -> now.sentinels().opinions(name).stream())
                 .allMatch(opinion -> opinion.master().promotableReplicas().stream()
                         .anyMatch(replica ->
-                                AddressId.of(replica.instance().address()).equals(heir)));
+                                AddressId.of(replica.instance().address()).equals(successor)));
     }
 }

@@ -16,7 +16,7 @@ public final class CommandLogViewModel {
     private final MomentViewModel moment;
     private final BooleanProperty polls = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<List<CommandLog.Entry>> entries = new ReadOnlyObjectWrapper<>(List.of());
-    private long sinceLookMicros = PAUSE_MICROS;
+    private long sinceRefreshMicros = PAUSE_MICROS;
 
     public CommandLogViewModel(MomentViewModel moment) {
         this.moment = moment;
@@ -34,14 +34,14 @@ public final class CommandLogViewModel {
 
     /** Looks again when it is time to. */
     public void pulse(long elapsedWallMicros) {
-        sinceLookMicros += elapsedWallMicros;
-        if (sinceLookMicros >= PAUSE_MICROS) {
+        sinceRefreshMicros += elapsedWallMicros;
+        if (sinceRefreshMicros >= PAUSE_MICROS) {
             look();
         }
     }
 
     private void look() {
-        sinceLookMicros = 0;
+        sinceRefreshMicros = 0;
         entries.set(moment.deployment()
                 .get()
                 .map(Deployment::commandLog)

@@ -21,7 +21,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** The simulations of the window as a tree of futures, each with what became of it, and where two of them part. Needs no toolkit. */
 public final class FuturesViewModel {
-    private static final long LOOK_MICROS = 500_000;
+    private static final long REFRESH_MICROS = 500_000;
 
     private final MomentViewModel moment;
     private final List<Deployment> deployments;
@@ -65,7 +65,7 @@ public final class FuturesViewModel {
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
         if (restMicros <= 0) {
-            restMicros = LOOK_MICROS;
+            restMicros = REFRESH_MICROS;
             look();
         }
     }

@@ -23,7 +23,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** An experiment as text: written by hand or taken from what was done, and carried out on the lab that is shown. Needs no toolkit. */
 public final class ExperimentViewModel {
-    private static final long LOOK_MICROS = 100_000;
+    private static final long REFRESH_MICROS = 100_000;
 
     private final MomentViewModel moment;
     private final ObservableValue<Optional<Labs>> labs;
@@ -139,7 +139,7 @@ public final class ExperimentViewModel {
         if (restMicros > 0 || !isRunning() || driver.isEmpty()) {
             return;
         }
-        restMicros = LOOK_MICROS;
+        restMicros = REFRESH_MICROS;
         ExperimentRun run = driver.get().run();
         if (driver.get().advance()) {
             line.set(driver.isEmpty() || run.isDone() ? 0 : lineOf(run.done()));

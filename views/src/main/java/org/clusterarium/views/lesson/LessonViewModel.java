@@ -38,7 +38,7 @@ import org.clusterarium.views.words.Messages;
 
 /** A lesson that is being given: its page, the answers of the class, and the experiments on a lab of its own. Needs no toolkit. */
 public final class LessonViewModel {
-    private static final long LOOK_MICROS = 100_000;
+    private static final long REFRESH_MICROS = 100_000;
 
     private final MomentViewModel moment;
     private final ObservableValue<Optional<Labs>> labs;
@@ -464,7 +464,7 @@ public final class LessonViewModel {
         if (restMicros > 0 || lab.isEmpty()) {
             return;
         }
-        restMicros = LOOK_MICROS;
+        restMicros = REFRESH_MICROS;
         // the addresses of Sentinels are known later than the lab
         List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
         lesson.get()

@@ -20,7 +20,7 @@ import org.clusterarium.model.watch.Deployment;
 
 /** How long the nodes took to answer the questions that keep the picture up to date, and which of them stand out. */
 public final class AnswerTimes {
-    private static final long LOOK_MICROS = 2_000_000;
+    private static final long REFRESH_MICROS = 2_000_000;
     /** Answers count for so long. */
     private static final long RECENT_MICROS = 20_000_000;
     /** An answer that comes within this time is never slow. */
@@ -77,7 +77,7 @@ public final class AnswerTimes {
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
         if (restMicros <= 0) {
-            restMicros = LOOK_MICROS;
+            restMicros = REFRESH_MICROS;
             look();
         }
     }

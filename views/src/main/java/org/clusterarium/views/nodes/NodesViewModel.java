@@ -22,7 +22,7 @@ import org.clusterarium.views.words.NodeNames;
 
 /** All nodes of the deployment in figures, so that the odd one out is seen. Needs no toolkit. */
 public final class NodesViewModel {
-    private static final long LOOK_MICROS = 500_000;
+    private static final long REFRESH_MICROS = 500_000;
 
     private final MomentViewModel moment;
     private final AnswerTimes answers;
@@ -43,7 +43,7 @@ public final class NodesViewModel {
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
         if (restMicros <= 0) {
-            restMicros = LOOK_MICROS;
+            restMicros = REFRESH_MICROS;
             look();
         }
     }

@@ -84,8 +84,8 @@ final class BoardWriter {
         if (fitness != ReplicaFitness.FIT) {
             return texts.get("replica.unfit", address, words.unfit(fitness));
         }
-        boolean isHeir = outlook.heirs().contains(replica.instance().address());
-        String fit = !isHeir ? "replica.fit" : outlook.heirs().size() > 1 ? "replica.rival" : "replica.heir";
+        boolean isSuccessor = outlook.successors().contains(replica.instance().address());
+        String fit = !isSuccessor ? "replica.fit" : outlook.successors().size() > 1 ? "replica.rival" : "replica.heir";
         return texts.get(fit, address, Integer.toString(replica.priority()));
     }
 

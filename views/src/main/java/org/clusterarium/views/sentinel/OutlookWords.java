@@ -20,13 +20,13 @@ public final class OutlookWords {
     public String verdict(FailoverOutlook outlook) {
         return texts.get(
                 "outlook." + outlook.hindrance().name(),
-                heirs(outlook.heirs()),
+                successors(outlook.successors()),
                 outlook.spare(),
                 outlook.usable(),
                 outlook.quorum(),
                 outlook.needed(),
                 outlook.voters(),
-                outlook.heirs().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+                outlook.successors().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
     }
 
     /** Why not, where there is no room for more. */
@@ -36,9 +36,9 @@ public final class OutlookWords {
         return verdict.startsWith(no) ? verdict.substring(no.length()) : verdict;
     }
 
-    private String heirs(List<NodeAddress> heirs) {
-        String names = heirs.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
-        return texts.get(heirs.size() > 1 ? "heirs" : "heir", names);
+    private String successors(List<NodeAddress> successors) {
+        String names = successors.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
+        return texts.get(successors.size() > 1 ? "heirs" : "heir", names);
     }
 
     /** Why a replica could not take over, without a full stop. */

@@ -15,15 +15,15 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** By what the slot map is coloured. Looks at the deployment's gauge only while it is coloured by what slots hold, live and not paused. Needs no toolkit. */
 public final class HeatViewModel {
-    /** Between two looks: figures grow by a few slots at a time, and each look colours the whole map anew. */
-    static final long LOOK_MICROS = 300_000;
+    /** Time between two refreshes. Figures grow by a few slots at a time, and each refresh colours the whole map anew. */
+    static final long REFRESH_MICROS = 300_000;
 
     private final MomentViewModel moment;
     private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.SLOTS);
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<Optional<SlotHeat>> heat = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Deployment> lookedAt = Optional.empty();
-    private long lookedMicros;
+    private long refreshedMicros;
 
     /** Why the map is not coloured by what slots hold though it was asked for. */
     enum Obstacle {
@@ -38,7 +38,7 @@ public final class HeatViewModel {
         measure.subscribe(() -> {
             paused.set(false);
             heat.set(Optional.empty());
-            lookedMicros = 0;
+            refreshedMicros = 0;
         });
     }
 
@@ -86,19 +86,19 @@ public final class HeatViewModel {
         if (!moment.deployment().get().equals(lookedAt)) {
             lookedAt = moment.deployment().get();
             heat.set(Optional.empty());
-            lookedMicros = 0;
+            refreshedMicros = 0;
         }
         if (isByOwner()) {
             return;
         }
         if (obstacle().isPresent()) {
             heat.set(Optional.empty());
-            lookedMicros = 0;
+            refreshedMicros = 0;
             return;
         }
         long now = moment.timeMicros().get();
-        if (!paused.get() && now - lookedMicros >= LOOK_MICROS) {
-            lookedMicros = now;
+        if (!paused.get() && now - refreshedMicros >= REFRESH_MICROS) {
+            refreshedMicros = now;
             gauge().map(gauge -> gauge.look(measure.get()))
                     .filter(readings -> heat.get()
                             .filter(shown -> shown.readings() == readings)

@@ -411,7 +411,7 @@ public final class FindingWords {
     private String nextStep(SentinelFinding.MasterDown down) {
         return texts.get(
                 "next." + down.hindrance().name(),
-                nodes(down.heirs()),
+                nodes(down.successors()),
                 Long.toString(TimeUnit.MILLISECONDS.toSeconds(down.downAfterMillis())));
     }
 

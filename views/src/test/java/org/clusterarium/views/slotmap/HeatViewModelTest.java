@@ -41,7 +41,7 @@ class HeatViewModelTest {
         assertThat(heat.heat().get()).isPresent();
 
         heat.paused().set(true);
-        deployment.setNow(NOW + 10 * HeatViewModel.LOOK_MICROS);
+        deployment.setNow(NOW + 10 * HeatViewModel.REFRESH_MICROS);
         pulse();
         assertThat(gauge.looks()).hasSize(1);
         assertThat(heat.heat().get()).as("figures stay").isPresent();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code clusterarium migrate}: shows the preview, asks, and tells how the migration is doing. */
 final class MigrateJob {
-    private static final long LOOK_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
     private static final long REPEAT_SECONDS = 10;
 
     private final MigrateCommand command;
@@ -156,7 +156,7 @@ final class MigrateJob {
                         ended.exceptionally(failure -> null).join();
                     }
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
             }
             MigrationStatus last = migration.status();
             tell(last, false);

@@ -81,7 +81,7 @@ final class SentinelStatus {
                 outlook.hindrance(),
                 words.verdict(outlook),
                 outlook.spare(),
-                List.copyOf(outlook.heirs()),
+                List.copyOf(outlook.successors()),
                 master.map(known -> known.instance().address()),
                 master.map(Replica::of));
     }

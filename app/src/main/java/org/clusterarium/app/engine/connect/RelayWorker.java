@@ -36,7 +36,7 @@ final class RelayWorker implements AutoCloseable {
     private static final long FRESH_MILLIS = 1_000;
 
     private static final int LOOKS = 3;
-    private static final long LOOK_NANOS = 1_000_000;
+    private static final long POLL_NANOS = 1_000_000;
 
     private static final List<NodeCommand> UNWATCH = List.of(NodeCommand.of("UNWATCH"));
     /** So many connections are not kept without use. */
@@ -48,7 +48,7 @@ final class RelayWorker implements AutoCloseable {
     private final ThreadPoolExecutor thread;
     private CommandBuffer buffer = new CommandBuffer();
     private boolean isInUse;
-    private long lookAgainNanos = System.nanoTime();
+    private long nextPollNanos = System.nanoTime();
     private int batches;
 
     /** Both nodes where they are reached. */
@@ -118,9 +118,9 @@ final class RelayWorker implements AutoCloseable {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        if (System.nanoTime() - lookAgainNanos >= 0) {
+                        if (System.nanoTime() - nextPollNanos >= 0) {
                             isInUse = hearsOfOthers(ready(source));
-                            lookAgainNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+                            nextPollNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                         }
                         batch.begin(isInUse);
                     } catch (IOException | RuntimeException e) {
@@ -134,7 +134,7 @@ final class RelayWorker implements AutoCloseable {
     private static boolean hearsOfOthers(DirectSocket node) throws IOException {
         long before = commands(node);
         for (int look = 0; look < LOOKS; look++) {
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
             long now = commands(node);
             if (now > 0 && now - before <= 1) {
                 return false;

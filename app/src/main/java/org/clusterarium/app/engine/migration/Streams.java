@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps a {@link Receiver} at every master of the source, through failovers and changes of the cluster. Any thread may use it. */
 final class Streams implements AutoCloseable {
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 200;
     /** Each try may make the source fork. */
     private static final long LONGEST_RETRY_MILLIS = 30_000;
@@ -87,7 +87,7 @@ final class Streams implements AutoCloseable {
         attach(source.last());
         Thread.ofPlatform().daemon().name("migration-source").start(() -> {
             while (!isClosed) {
-                Pace.sleep(isFollowing() ? LOOK_MILLIS : RETRY_MILLIS);
+                Pace.sleep(isFollowing() ? POLL_MILLIS : RETRY_MILLIS);
                 try {
                     attach(source.look());
                 } catch (CompletionException | IllegalStateException gatewayClosed) {
@@ -284,7 +284,7 @@ final class Streams implements AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
-        long enough = Pace.millis() + LOOK_MILLIS;
+        long enough = Pace.millis() + POLL_MILLIS;
         while (!receivers.isEmpty() && Pace.millis() < enough) {
             receivers.values().forEach(Receiver::close);
             Pace.sleep(1);

@@ -87,7 +87,7 @@ final class WatchedDeployment {
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
         hasNews |= monitor.pulse(micros - pulsedMicros, now, state, false);
         pulsedMicros = micros;
-        if (isFirstLook(now)) {
+        if (isFirstSurvey(now)) {
             // without the settings of the servers, the first answer would often be wrong
             tracked = now;
             return Optional.empty();
@@ -173,7 +173,7 @@ final class WatchedDeployment {
     }
 
     /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */
-    private boolean isFirstLook(DeploymentSnapshot now) {
+    private boolean isFirstSurvey(DeploymentSnapshot now) {
         if (now.nodes().isEmpty()) {
             return status.isEmpty()
                     && deployment
