@@ -24,7 +24,11 @@ public sealed interface SentinelFinding extends Finding {
     @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("WatchedMasterDown")
     record MasterDown(
-            String master, NodeId server, FailoverOutlook.Hindrance hindrance, List<NodeId> successors, long downAfterMillis)
+            String master,
+            NodeId server,
+            FailoverOutlook.Hindrance hindrance,
+            List<NodeId> successors,
+            long downAfterMillis)
             implements SentinelFinding {
         public MasterDown {
             successors = List.copyOf(successors);

@@ -76,7 +76,8 @@ public final class ShardNumbering {
         for (ClusterNode owner : owners) {
             int number = of(owner.id());
             if (number != NONE) {
-                successors.merge(number, owner, (one, other) -> shared(other, number) > shared(one, number) ? other : one);
+                successors.merge(
+                        number, owner, (one, other) -> shared(other, number) > shared(one, number) ? other : one);
             }
         }
         return successors;

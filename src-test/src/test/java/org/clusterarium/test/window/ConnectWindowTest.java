@@ -49,7 +49,8 @@ class ConnectWindowTest {
                     "connect-seeds",
                     "127.0.0.1:1 redis://127.0.0.1:" + cluster.node(1).port());
             window.key(KeyCode.TAB);
-            assertThat(window.get(window.node("connect-name")::isFocused)).isTrue();
+            assertThat(window.get(window.node("connect-password")::isFocused)).isTrue();
+            window.click("connect-more");
             window.type("connect-name", "shop");
             choose(ConnectionLabel.PROD);
             window.click("connect-test");

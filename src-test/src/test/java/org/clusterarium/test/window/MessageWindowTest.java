@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -14,6 +15,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.test.server.Await;
+import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.scene.Sprite;
 import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.Test;
@@ -45,8 +47,8 @@ class MessageWindowTest {
 
             List<Sprite> written = window.get(() -> written(window));
             assertThat(written).hasSize(1);
-            Point2D place = window.still(() ->
-                    window.part(TopologyView.class).placeOf(written.getFirst().box()));
+            Point2D place = window.still(() -> window.part(TopologyView.class)
+                    .placeOf(placeAboveANode(window).orElseThrow()));
             window.robot().clickOn(place);
 
             Await.until(
@@ -73,14 +75,27 @@ class MessageWindowTest {
                                         window.window().moment().timeMicros().get())
                                 == lab.nowMicros();
             });
-            return window.get(() -> written(window).stream()
-                    .map(Sprite::box)
-                    .anyMatch(box -> window.part(TopologyView.class)
-                            .scene()
-                            .layout()
-                            .nodeAt(box.middleX(), box.middleY())
-                            .isPresent()));
+            return window.get(() -> placeAboveANode(window).isPresent());
         });
+    }
+
+    /** Words keep clear of the names of nodes, so they can only cover the edge of a node. */
+    private static Optional<Box> placeAboveANode(ConnectedWindow window) {
+        return written(window).stream()
+                .map(Sprite::box)
+                .flatMap(box -> Stream.of(-0.4, -0.2, 0.0, 0.2, 0.4)
+                        .flatMap(across -> Stream.of(-0.35, 0.0, 0.35)
+                                .map(down -> Box.around(
+                                        box.middleX() + across * box.width(),
+                                        box.middleY() + down * box.height(),
+                                        0,
+                                        0))))
+                .filter(point -> window.part(TopologyView.class)
+                        .scene()
+                        .layout()
+                        .nodeAt(point.middleX(), point.middleY())
+                        .isPresent())
+                .findFirst();
     }
 
     private static List<Sprite> written(ConnectedWindow window) {

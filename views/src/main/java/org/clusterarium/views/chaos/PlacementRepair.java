@@ -74,8 +74,8 @@ final class PlacementRepair {
         if (!successors.isEmpty()) {
             operations
                     .survey(Set.of())
-                    .thenCompose(seen ->
-                            operations.start(MaintenancePlanner.failBack(seen.picture(), successors), OperationPace.FULL))
+                    .thenCompose(seen -> operations.start(
+                            MaintenancePlanner.failBack(seen.picture(), successors), OperationPace.FULL))
                     .whenComplete((begun, failure) -> {
                         if (failure != null) {
                             windowThread.execute(() -> onFailure.accept(failure));

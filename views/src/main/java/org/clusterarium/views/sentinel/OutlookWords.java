@@ -37,7 +37,8 @@ public final class OutlookWords {
     }
 
     private String successors(List<NodeAddress> successors) {
-        String names = successors.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
+        String names =
+                successors.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
         return texts.get(successors.size() > 1 ? "heirs" : "heir", names);
     }
 
