@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
@@ -34,7 +34,7 @@ public final class Monitor {
 
     private final Deployment deployment;
     private final SharedSurveys shared;
-    private final Executor analysis;
+    private final Consumer<Runnable> analysis;
     private final HealthJudge judge = new HealthJudge();
 
     private Optional<SharedSurveys.Run> followed;
@@ -45,8 +45,8 @@ public final class Monitor {
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
 
-    /** @param analysis plans the repairs of a survey, which takes a while for hundreds of nodes */
-    public Monitor(Deployment deployment, Executor analysis) {
+    /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
+    public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
         this.deployment = deployment;
         this.analysis = analysis;
         shared = deployment.surveys().orElseGet(SharedSurveys::new);
@@ -116,8 +116,8 @@ public final class Monitor {
         riskPauseMicros = isUnchanged ? Math.min(CALM_PAUSE_MICROS, 2 * riskPauseMicros) : TROUBLE_PAUSE_MICROS;
         List<Finding> known = strayKeys;
         followed = Optional.of(run);
-        pending = Optional.of(
-                run.result().thenApplyAsync(survey -> SurveyResult.of(survey, run.countsKeys(), known), analysis));
+        pending = Optional.of(run.result()
+                .thenApplyAsync(survey -> SurveyResult.of(survey, run.countsKeys(), known), analysis::accept));
         failure = Optional.empty();
         sinceSurveyMicros = 0;
     }
