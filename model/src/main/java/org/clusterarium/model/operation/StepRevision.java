@@ -151,11 +151,11 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         }
 
         private StepRevision failOver(PlanStep.Failover failover) {
-            NodeId heir = asItCameBack(failover.replica());
-            if (isDead(heir) || isGone(heir)) {
-                return blocked(PlanObstacle.REPLICA_UNREACHABLE, heir);
+            NodeId successor = asItCameBack(failover.replica());
+            if (isDead(successor) || isGone(successor)) {
+                return blocked(PlanObstacle.REPLICA_UNREACHABLE, successor);
             }
-            Optional<NodeId> followed = then.node(heir).flatMap(ClusterNode::masterId);
+            Optional<NodeId> followed = then.node(successor).flatMap(ClusterNode::masterId);
             if (followed.isEmpty()) {
                 return notNeeded();
             }
@@ -163,7 +163,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             if (!then.has(Capability.BUS)) {
                 return master.equals(failover.master())
                         ? as(failover)
-                        : blocked(PlanObstacle.REPLICA_GONE, heir, master);
+                        : blocked(PlanObstacle.REPLICA_GONE, successor, master);
             }
             // one that follows another shard by now would take over what it was not meant for
             boolean isSameShard = master.equals(failover.master())
@@ -171,12 +171,12 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                             .filter(now -> now.id().equals(master))
                             .isPresent();
             if (!isSameShard) {
-                return blocked(PlanObstacle.REPLICA_GONE, heir, failover.master());
+                return blocked(PlanObstacle.REPLICA_GONE, successor, failover.master());
             }
             FailoverMode mode = !isDead(master)
                     ? FailoverMode.ORDERLY
                     : failover.mode() == FailoverMode.ORDERLY ? FailoverMode.FORCE : failover.mode();
-            return as(new PlanStep.Failover(heir, master, mode));
+            return as(new PlanStep.Failover(successor, master, mode));
         }
 
         /** All present nodes must forget it, and none may need it any more. */

@@ -58,7 +58,7 @@ public final class FailoverPlanner {
     static Optional<ClusterNode> best(ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
         if (watched.isPresent()) {
-            return watched.get().heir(picture, filter);
+            return watched.get().successor(picture, filter);
         }
         return picture.topology().replicasOf(master.id()).stream()
                 .filter(ClusterNode::isUsable)

@@ -44,7 +44,7 @@ public final class FixPlanner {
     private final Map<Reason, BitSet> slotsByReason = new LinkedHashMap<>();
     private final BitSet toDealOut = new BitSet();
     /** Replicas by the lost master whose place they take. */
-    private final Map<NodeId, NodeId> heirs = new TreeMap<>();
+    private final Map<NodeId, NodeId> promotions = new TreeMap<>();
 
     private FixPlanner(FixRequest request) {
         this.request = request;
@@ -138,7 +138,7 @@ public final class FixPlanner {
 
     /** One after the other: each needs a later epoch than all before it, of which it has to hear. */
     private void addTakeovers(PlanBuilder plan) {
-        heirs.forEach((master, replica) -> {
+        promotions.forEach((master, replica) -> {
             FailoverMode mode = getsVotes(replica) ? FailoverMode.FORCE : FailoverMode.TAKEOVER;
             plan.add(new PlanStep.Failover(replica, master, mode));
             plan.awaitAgreement(damage.merged.memberCount());
@@ -147,7 +147,7 @@ public final class FixPlanner {
 
     /** The others believe a successor only with a later epoch than that of its old id. BUMPEPOCH cannot give it one, because it knows no other node. */
     private void addEpochs(PlanBuilder plan) {
-        long epoch = DeploymentIdentity.of(damage.merged).epoch() + heirs.size();
+        long epoch = DeploymentIdentity.of(damage.merged).epoch() + promotions.size();
         for (NodeId node : damage.merged.owners().stream()
                 .flatMap(owner -> damage.successor(owner).stream())
                 .distinct()
@@ -223,9 +223,9 @@ public final class FixPlanner {
                 leave(slot, PlanObstacle.SILENT_HERE_ONLY, owner);
                 return;
             }
-            Optional<NodeId> heir = heir(silent.get());
-            if (heir.isPresent()) {
-                replace(slot, silent.get(), heir.get());
+            Optional<NodeId> candidate = candidate(silent.get());
+            if (candidate.isPresent()) {
+                replace(slot, silent.get(), candidate.get());
                 return;
             }
             Optional<NodeId> successor = damage.successor(silent.get());
@@ -246,11 +246,12 @@ public final class FixPlanner {
         }
     }
 
-    private void replace(int slot, ClusterNode lost, NodeId heir) {
-        if (ReplicationCheck.isEmptied(heir, lost, request.observation()) && !request.permits(FixOption.TAKE_OVER)) {
+    private void replace(int slot, ClusterNode lost, NodeId candidate) {
+        if (ReplicationCheck.isEmptied(candidate, lost, request.observation())
+                && !request.permits(FixOption.TAKE_OVER)) {
             leave(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
         } else if (mayTakeOver(lost)) {
-            heirs.put(lost.id(), heir);
+            promotions.put(lost.id(), candidate);
         } else {
             leave(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
         }
@@ -265,7 +266,7 @@ public final class FixPlanner {
                         .isPresent());
     }
 
-    private Optional<NodeId> heir(ClusterNode lost) {
+    private Optional<NodeId> candidate(ClusterNode lost) {
         return lost.isMaster()
                 ? FailoverPlanner.best(picture(), lost, replica -> true).map(ClusterNode::id)
                 : Optional.empty();

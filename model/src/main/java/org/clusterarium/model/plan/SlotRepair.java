@@ -144,9 +144,9 @@ final class SlotRepair {
                         || damage.hidesKeys(node))
                 .isPresent();
         if (hasBegun) {
-            NodeId heir = target.orElseThrow();
-            actions.add(new Action(Kind.MOVE_SLOTS, owner, heir));
-            return heir;
+            NodeId successor = target.orElseThrow();
+            actions.add(new Action(Kind.MOVE_SLOTS, owner, successor));
+            return successor;
         }
         actions.add(new Action(Kind.CLOSE, owner, owner));
         return owner;

@@ -28,7 +28,7 @@ public enum Harm {
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
             case Risk.Memory memory
             when !plan.moves().isEmpty() && memory.level() == Risk.Level.HIGH -> Optional.of(EVICT);
-            // if a master is dead, any heir is better than none
+            // if a master is dead, any successor is better than none
             case Risk.Memory memory
             when plan.moves().isEmpty() && hasUsableMaster(memory.target(), before) -> Optional.of(EVICT);
             default -> Optional.empty();

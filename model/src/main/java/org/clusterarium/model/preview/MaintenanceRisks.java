@@ -157,12 +157,16 @@ final class MaintenanceRisks {
                     && (verified.nodes().size() == 1 || !verified.version().isEmpty())) {
                 restarted.addAll(verified.nodes());
                 wanted = verified.version();
-            } else if (step instanceof PlanStep.Failover(var heir, var master, var mode)) {
-                closes = closing(step, picture, master, then(picture, heir, restarted.contains(heir), wanted));
+            } else if (step instanceof PlanStep.Failover(var successor, var master, var mode)) {
+                closes =
+                        closing(step, picture, master, then(picture, successor, restarted.contains(successor), wanted));
             } else if (step instanceof SentinelStep.FailOver failover) {
-                NodeId heir = failover.replica();
+                NodeId successor = failover.replica();
                 closes = closing(
-                        step, picture, failover.master(), then(picture, heir, restarted.contains(heir), wanted));
+                        step,
+                        picture,
+                        failover.master(),
+                        then(picture, successor, restarted.contains(successor), wanted));
             }
             if (closes.isPresent()) {
                 return closes;
@@ -171,9 +175,9 @@ final class MaintenanceRisks {
         return Optional.empty();
     }
 
-    /** What the heir will run; empty if that is not known. */
-    private static String then(ClusterPicture picture, NodeId heir, boolean isRestarted, String wanted) {
-        String now = picture.factsOf(heir).version();
+    /** What the successor will run; empty if that is not known. */
+    private static String then(ClusterPicture picture, NodeId successor, boolean isRestarted, String wanted) {
+        String now = picture.factsOf(successor).version();
         if (!isRestarted || wanted.contains(" ")) {
             return isRestarted ? wanted : now;
         }

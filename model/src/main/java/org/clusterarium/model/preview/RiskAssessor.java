@@ -293,26 +293,26 @@ final class RiskAssessor {
     }
 
     /** A replica ignores its {@code maxmemory}; as a master it deletes keys at once, or refuses writes. */
-    private void assessRoom(NodeId master, NodeId heir) {
+    private void assessRoom(NodeId master, NodeId successor) {
         NodeFacts full = picture.factsOf(master);
-        NodeFacts own = picture.factsOf(heir);
-        ran(RiskCheck.MEMORY, master, heir);
-        Risk risk = new Risk.Memory(heir, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
+        NodeFacts own = picture.factsOf(successor);
+        ran(RiskCheck.MEMORY, master, successor);
+        Risk risk = new Risk.Memory(successor, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
         if (own.isTooSmallFor(full) && !risks.contains(risk)) {
             risks.add(risk);
         }
-        if (picture.topology().follows(heir, master) && own.lacksKeysOf(full)) {
-            risks.add(new Risk.KeysMissing(heir, master, own.keys(), full.keys()));
+        if (picture.topology().follows(successor, master) && own.lacksKeysOf(full)) {
+            risks.add(new Risk.KeysMissing(successor, master, own.keys(), full.keys()));
         }
     }
 
     /** The old master and its other replicas follow the new one, whose format may be newer than theirs. */
-    private void assessFollowers(NodeId old, NodeId heir) {
+    private void assessFollowers(NodeId old, NodeId successor) {
         Stream.concat(
                         Stream.of(old),
                         picture.topology().replicasOf(old).stream().map(ClusterNode::id))
-                .filter(node -> !node.equals(heir))
-                .forEach(node -> assessVersions(node, heir));
+                .filter(node -> !node.equals(successor))
+                .forEach(node -> assessVersions(node, successor));
     }
 
     private void assess(SentinelStep.Reset reset) {

@@ -118,12 +118,13 @@ final class LogReplay {
         }
     }
 
-    private void promote(Member heir, long now) {
-        Optional<Member> former = heir.master.map(this::member).or(() -> onlyFailedMaster());
-        heir.epoch = elections.getOrDefault(heir.id, heir.epoch);
-        if (heir.isReplica) {
-            former.ifPresent(master -> events.add(new TraceEvent.Promoted(now, heir.id, master.id, heir.epoch)));
-            heir.lead(former);
+    private void promote(Member successor, long now) {
+        Optional<Member> former = successor.master.map(this::member).or(() -> onlyFailedMaster());
+        successor.epoch = elections.getOrDefault(successor.id, successor.epoch);
+        if (successor.isReplica) {
+            former.ifPresent(
+                    master -> events.add(new TraceEvent.Promoted(now, successor.id, master.id, successor.epoch)));
+            successor.lead(former);
         }
     }
 

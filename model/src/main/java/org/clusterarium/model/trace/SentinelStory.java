@@ -86,7 +86,7 @@ final class SentinelStory {
             SentinelSaid said, MasterReport master, Optional<ReplicaReport> chosen, List<StoryStepBuilder> steps) {
         for (ReplicaReport other : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(other, master);
-            if (chosen.map(heir -> !heir.equals(other)).orElse(fitness != ReplicaFitness.FIT)) {
+            if (chosen.map(successor -> !successor.equals(other)).orElse(fitness != ReplicaFitness.FIT)) {
                 steps.add(new StoryStepBuilder(StoryKind.NOT_CHOSEN, said)
                         .subject(AddressId.of(other.instance().address()))
                         .handicap(new StoryStep.Handicap(fitness, ReplicaComparison.of(chosen.orElse(other), other))));

@@ -185,9 +185,9 @@ class SentinelCheckTest {
     @Test
     void aMasterThatIsDownIsAnOutageWithWhatHappensNext() {
         NodeId master = AddressId.of(Sentinels.server(1));
-        List<NodeId> heirs = List.of(AddressId.of(Sentinels.server(2)), AddressId.of(Sentinels.server(3)));
+        List<NodeId> successors = List.of(AddressId.of(Sentinels.server(2)), AddressId.of(Sentinels.server(3)));
         assertThat(check(new Sentinels(3).master("s_down,o_down,master")))
-                .containsExactly(new SentinelFinding.MasterDown(NAME, master, Hindrance.NONE, heirs, 5_000));
+                .containsExactly(new SentinelFinding.MasterDown(NAME, master, Hindrance.NONE, successors, 5_000));
         assertThat(check(new Sentinels(3).master("s_down,master").priority(0)))
                 .contains(new SentinelFinding.MasterDown(NAME, master, Hindrance.NO_FIT_REPLICA, List.of(), 5_000));
         assertThat(SentinelCheck.check(

@@ -142,7 +142,7 @@ final class StagedCluster {
             replicasOf(id).stream()
                     .filter(replica -> !dead.contains(replica.id()) && isMember(replica.id()))
                     .findFirst()
-                    .ifPresent(heir -> promote(heir.id(), id));
+                    .ifPresent(successor -> promote(successor.id(), id));
         }
     }
 
@@ -168,12 +168,12 @@ final class StagedCluster {
         dead.remove(id);
     }
 
-    private void promote(NodeId heir, NodeId old) {
+    private void promote(NodeId successor, NodeId old) {
         ClusterNode master = node(old);
         List<ClusterNode> siblings = replicasOf(old);
-        put(node(heir).asMaster(master.slots()));
-        siblings.stream().filter(one -> !one.id().equals(heir)).forEach(one -> put(one.asReplicaOf(heir)));
-        put(master.asReplicaOf(heir));
+        put(node(successor).asMaster(master.slots()));
+        siblings.stream().filter(one -> !one.id().equals(successor)).forEach(one -> put(one.asReplicaOf(successor)));
+        put(master.asReplicaOf(successor));
     }
 
     /** Somebody gives all its slots to another master. */

@@ -46,18 +46,18 @@ class FailoverOutlookTest {
     @Test
     void aFailoverIsPromisedOnlyIfTheServersObey() {
         SentinelReports reports = new Sentinels(3).reports();
-        NodeId heir = AddressId.of(Sentinels.server(3));
+        NodeId successor = AddressId.of(Sentinels.server(3));
         NodeId master = AddressId.of(Sentinels.server(1));
         OrderTrial denied = new OrderTrial("watcher", Set.of("slaveof"), Set.of(), false);
         OrderTrial renamed = new OrderTrial("", Set.of(), Set.of("CONFIG"), false);
         OrderTrial empty = new OrderTrial("default", Set.of(), Set.of(), true);
 
-        assertThat(with(reports, heir, denied)).isEqualTo(Hindrance.NO_RIGHTS);
-        assertThat(FailoverOutlook.of(reports.with(Map.of(heir, denied)), Sentinels.NAME)
+        assertThat(with(reports, successor, denied)).isEqualTo(Hindrance.NO_RIGHTS);
+        assertThat(FailoverOutlook.of(reports.with(Map.of(successor, denied)), Sentinels.NAME)
                         .successors())
                 .containsExactly(Sentinels.server(3));
-        assertThat(with(reports, heir, renamed)).isEqualTo(Hindrance.RENAMED_COMMANDS);
-        assertThat(with(reports, heir, empty)).isEqualTo(Hindrance.NO_DATA);
+        assertThat(with(reports, successor, renamed)).isEqualTo(Hindrance.RENAMED_COMMANDS);
+        assertThat(with(reports, successor, empty)).isEqualTo(Hindrance.NO_DATA);
         assertThat(with(reports, master, denied)).as("it is dead then").isEqualTo(Hindrance.NONE);
         assertThat(outlook(new Sentinels(3).linkDown(-1_000)).hindrance())
                 .as("never linked")

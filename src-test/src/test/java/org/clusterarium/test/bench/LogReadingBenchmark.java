@@ -61,16 +61,16 @@ class LogReadingBenchmark {
 
     private void failOver(Path logs) throws IOException {
         try (CrowdCluster cluster = new CrowdCluster(MASTERS, folder)) {
-            ServerProcess heir = cluster.server(MASTERS + 1);
-            Await.until("the replica is in sync", 60, () -> heir.log().contains("Finished with success"));
+            ServerProcess successor = cluster.server(MASTERS + 1);
+            Await.until("the replica is in sync", 60, () -> successor.log().contains("Finished with success"));
             List<String> starts = new ArrayList<>();
             for (int i = 0; i < cluster.size(); i++) {
                 cluster.server(i).ask("CONFIG", "SET", "cluster-node-timeout", "6000");
                 starts.add(cluster.server(i).log());
             }
             cluster.server(1).kill();
-            Await.until("it took over", 60, () -> heir.log().contains("election won"));
-            Files.writeString(logs.resolve("nodes.conf"), heir.cli("CLUSTER", "NODES"));
+            Await.until("it took over", 60, () -> successor.log().contains("election won"));
+            Files.writeString(logs.resolve("nodes.conf"), successor.cli("CLUSTER", "NODES"));
             for (int i = 0; i < cluster.size(); i++) {
                 String failover =
                         cluster.server(i).log().substring(starts.get(i).length());

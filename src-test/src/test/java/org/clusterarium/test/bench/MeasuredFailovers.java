@@ -57,7 +57,7 @@ final class MeasuredFailovers implements AutoCloseable {
                 servers.stream().filter(MeasuredFailovers::isMaster).toList();
         ServerProcess victim = masters.get(random.nextInt(masters.size()));
         String id = victim.id();
-        ServerProcess heir = servers.stream()
+        ServerProcess successor = servers.stream()
                 .filter(server -> follows(server, victim))
                 .findFirst()
                 .orElseThrow();
@@ -67,7 +67,7 @@ final class MeasuredFailovers implements AutoCloseable {
                 .orElseThrow();
         String key = keyOf(victim, id);
         try (RespClient looking = new RespClient(witness.port(), "");
-                RespClient writing = new RespClient(heir.port(), "")) {
+                RespClient writing = new RespClient(successor.port(), "")) {
             victim.kill();
             long start = System.nanoTime();
             long agreed = 0;

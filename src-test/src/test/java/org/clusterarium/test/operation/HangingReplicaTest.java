@@ -28,9 +28,9 @@ class HangingReplicaTest {
                 System.getProperty("os.name").startsWith("Linux"), "only Linux has all addresses of 127.0.0.0/8");
         try (WatchedGroup group = new WatchedGroup(kind, kind, folder, 180_000);
                 WarmProgram program = new WarmProgram(new Program(folder))) {
-            String heir = WatchedGroup.address(HEIR) + ":" + group.port();
+            String successor = WatchedGroup.address(HEIR) + ":" + group.port();
             WarmProgram.Run run =
-                    program.start("sentinel", "failover", group.sentinelAddress(1), "--to", heir, "--yes");
+                    program.start("sentinel", "failover", group.sentinelAddress(1), "--to", successor, "--yes");
             Await.quickly("the failover begins", 60, () -> run.isOver() || isUnderWay(group));
             Signals.suspend(group.process(HEIR - 1));
             Outcome outcome = run.end();

@@ -87,7 +87,10 @@ class PresenterRemoteTest {
                     if (!run.isDone()) {
                         window.window().lesson().goOn();
                     }
-                    return window.find("#lesson-skip").isEmpty() && run.isDone();
+                    // the picture of an election ends after the experiment, and the page stays until then
+                    return window.find("#lesson-skip").isEmpty()
+                            && run.isDone()
+                            && !window.window().moment().waiting().get();
                 }));
         window.onFx(() -> window.window().moment().play(1));
         window.onFx(() -> ((ScrollPane) window.find("#lesson .scroll-pane").getFirst()).setVvalue(0));

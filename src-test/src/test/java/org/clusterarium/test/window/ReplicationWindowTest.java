@@ -112,26 +112,26 @@ class ReplicationWindowTest {
         window.press("wizard.failover");
         window.click("wizard-next");
         apply(false);
-        int heir = replication(1, "role").equals("master") ? 1 : 2;
-        awaitFollowing(heir, 0, 3 - heir);
+        int successor = replication(1, "role").equals("master") ? 1 : 2;
+        awaitFollowing(successor, 0, 3 - successor);
 
-        server(heir).kill();
+        server(successor).kill();
         Await.until("the master is stale", 20, () -> window.answering() == 2);
-        window.robot().clickOn(place(heir));
+        window.robot().clickOn(place(successor));
         window.press("wizard.failover");
         window.click("wizard-next");
         window.awaitText("staged-plan", "clients can write to both");
         window.picture("replication-staged");
         apply(true);
-        int last = replication(0, "role").equals("master") ? 0 : 3 - heir;
-        awaitFollowing(last, 3 - heir - last);
+        int last = replication(0, "role").equals("master") ? 0 : 3 - successor;
+        awaitFollowing(last, 3 - successor - last);
 
-        server(heir).restart();
+        server(successor).restart();
         Await.until("the old master is back", 20, () -> window.answering() == 3);
-        Await.until("it is a master by itself", 20, () -> shown(heir).isMaster());
-        WindowRobot.drag(place(heir), place(last));
+        Await.until("it is a master by itself", 20, () -> shown(successor).isMaster());
+        WindowRobot.drag(place(successor), place(last));
         apply(true);
-        awaitFollowing(last, heir, 3 - heir - last);
-        assertThat(server(heir).cli("GET", "key")).isEqualTo("value");
+        awaitFollowing(last, successor, 3 - successor - last);
+        assertThat(server(successor).cli("GET", "key")).isEqualTo("value");
     }
 }

@@ -88,11 +88,15 @@ final class ClusterOutlook implements OutageForecaster {
             String key = forecast.hasMajority() ? "shard.gone" : "shard.noVote";
             return new Line(Damage.GONE, texts.get(key, master, slots));
         }
-        String heir = names.of(fate.candidates().getFirst());
+        String successor = names.of(fate.candidates().getFirst());
         String text = fate.candidates().size() == 1
-                ? texts.get("shard.heir", master, slots, heir)
+                ? texts.get("shard.heir", master, slots, successor)
                 : texts.get(
-                        "shard.heirs", master, slots, heir, fate.candidates().size());
+                        "shard.heirs",
+                        master,
+                        slots,
+                        successor,
+                        fate.candidates().size());
         String behind = fate.lagBytes().isPresent() && fate.lagBytes().getAsLong() > 0
                 ? " "
                         + texts.get(

@@ -120,8 +120,8 @@ public record PreviewedPlan(
             case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
-            case Risk.Memory(var heir, var used, var most, var guess) ->
-                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, heir, most >> 20, used >> 20);
+            case Risk.Memory(var successor, var used, var most, var guess) ->
+                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, successor, most >> 20, used >> 20);
             case Risk.Setting set
             when harm == Harm.EVICT -> refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
             case Risk.Setting set ->

@@ -120,12 +120,12 @@ class ReplicationLifeTest {
         master.kill();
         run("cluster", "failover", name(near), name(far), name(master));
         boolean isNear = NodeInfo.parse(send(near, "INFO").text().orElseThrow()).master();
-        RealRedis heir = isNear ? near : far;
-        awaitFollowers(heir, isNear ? far : near);
+        RealRedis successor = isNear ? near : far;
+        awaitFollowers(successor, isNear ? far : near);
 
         master.startAgain();
-        run("cluster", "replicate", name(heir), name(master), name(master), "--master-id", name(heir));
-        awaitFollowers(heir, master, isNear ? far : near);
+        run("cluster", "replicate", name(successor), name(master), name(master), "--master-id", name(successor));
+        awaitFollowers(successor, master, isNear ? far : near);
     }
 
     @Test

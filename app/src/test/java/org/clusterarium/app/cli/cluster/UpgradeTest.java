@@ -187,13 +187,13 @@ class UpgradeTest {
         RealRedis small = servers.get(1);
         send(small, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
         send(small, "CONFIG", "SET", "maxmemory", "500kb");
-        String heir = small.address().hostAndPort();
-        assertThat(commands.execute("cluster", "failover", heir, "--yes")).isEqualTo(1);
-        assertThat(commands.err()).contains(heir + " has a maxmemory of", "--evict");
+        String successor = small.address().hostAndPort();
+        assertThat(commands.execute("cluster", "failover", successor, "--yes")).isEqualTo(1);
+        assertThat(commands.err()).contains(successor + " has a maxmemory of", "--evict");
         assertThat(info(small).master()).isFalse();
 
         send(small, "CONFIG", "SET", "maxmemory", "0");
-        assertThat(commands.execute("cluster", "failover", heir, "--yes"))
+        assertThat(commands.execute("cluster", "failover", successor, "--yes"))
                 .as(commands.said())
                 .isZero();
         awaitKeys();

@@ -220,7 +220,7 @@ class LabBorderTest {
                         .toCompletableFuture()
                         .join();
             }
-            try (Bystander heir = Bystander.at(dead.port())) {
+            try (Bystander successor = Bystander.at(dead.port())) {
                 assertThat(type(there, "redis-cli -h " + dead.host() + " -p " + dead.port() + " flushall"))
                         .isEqualTo("(no answer) connection refused");
                 assertThat(type(there, "redis-cli --cluster check " + dead.hostAndPort()))
@@ -233,7 +233,7 @@ class LabBorderTest {
                                         .snapshotAt(broken.cluster().nowMicros())
                                         .timeMicros()
                                 > polled);
-                assertThat(heir.visitors()).isZero();
+                assertThat(successor.visitors()).isZero();
             }
         }
     }

@@ -76,10 +76,11 @@ class ValkeyElectionTest {
         TestCluster cluster = formed(5, 5);
         cluster.kill(cluster.get(0));
         cluster.kill(cluster.get(1));
-        List<TestMember> heirs = List.of(cluster.get(5), cluster.get(6));
-        cluster.until(4 * TestCluster.NODE_TIMEOUT_MILLIS, () -> heirs.stream().allMatch(TestMember::isMaster));
+        List<TestMember> successors = List.of(cluster.get(5), cluster.get(6));
+        cluster.until(
+                4 * TestCluster.NODE_TIMEOUT_MILLIS, () -> successors.stream().allMatch(TestMember::isMaster));
 
-        assertThat(heirs.stream().flatMap(heir -> heir.log.stream()))
+        assertThat(successors.stream().flatMap(successor -> successor.log.stream()))
                 .as("no attempt was in vain")
                 .noneMatch(line -> line.contains("Failover attempt expired"));
     }

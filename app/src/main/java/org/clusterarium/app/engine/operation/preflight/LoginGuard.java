@@ -27,10 +27,10 @@ record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
         }
     }
 
-    private void require(NodeId old, NodeId heir, FailoverMode mode) {
-        boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(heir);
-        if (isPlanned && ReplicaLogin.isRefused(login(old), login(heir))) {
-            throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, heir);
+    private void require(NodeId old, NodeId candidate, FailoverMode mode) {
+        boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(candidate);
+        if (isPlanned && ReplicaLogin.isRefused(login(old), login(candidate))) {
+            throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, candidate);
         }
     }
 
