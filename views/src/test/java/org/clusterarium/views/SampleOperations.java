@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -25,6 +25,7 @@ import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -62,7 +63,7 @@ import org.clusterarium.model.topology.SlotLoad;
  * show the sample before anything has died, unless another is laid ready; they answer at once unless they are {@link #hold() held}.
  * An operation that was started moves on by {@link #happens} and {@link #finishSteps} only.
  */
-public final class SampleOperations implements Operations {
+public final class SampleOperations implements Operations, Inspection {
     /** Keys of every slot of a survey. */
     public static final int KEYS_PER_SLOT = 7;
     /** Bytes of every slot of a survey. */
@@ -99,13 +100,11 @@ public final class SampleOperations implements Operations {
         for (HostStatus host : snapshot.hosts()) {
             host.nodes().forEach(node -> hosts.put(node, host.host().name()));
         }
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         for (ClusterNode node : topology.nodes()) {
             NodeStatus status = snapshot.nodes().get(node.id());
             if (status != null) {
-                facts.put(
-                        node.id(),
-                        new NodeFacts(status.keys(), status.usedMemoryBytes(), 0, status.replicationOffset(), true));
+                facts.put(node.id(), ServerState.of(status));
             }
         }
         List<NodeView> views = topology.nodes().stream()
@@ -496,5 +495,10 @@ public final class SampleOperations implements Operations {
 
     private <T> CompletionStage<T> failed() {
         return CompletableFuture.failedFuture(new IllegalStateException(refusal.orElseThrow()));
+    }
+
+    @Override
+    public Inspection inspection() {
+        return this;
     }
 }

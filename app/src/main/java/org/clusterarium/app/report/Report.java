@@ -27,7 +27,7 @@ import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.Investigator;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.NodeAddress;
@@ -73,7 +73,7 @@ public final class Report {
     public static Report gather(Subject about, long nowMicros) throws IOException {
         History history = about.history();
         Period period = about.period();
-        Optional<Operations> servers = about.live().flatMap(Deployment::operations);
+        Optional<Inspection> servers = about.live().flatMap(Deployment::inspection);
         Optional<ClusterSurvey> survey = servers.flatMap(work -> answer(work.survey(Set.of())));
         DeploymentSnapshot state = about.live().isPresent()
                 ? about.live().get().timeline().snapshotAt(nowMicros)

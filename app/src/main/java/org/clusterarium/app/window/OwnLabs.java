@@ -41,6 +41,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 
 /** Labs and simulations that the user starts from the window. */
@@ -132,7 +133,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
     }
 
     private Terminal terminal(Lab lab, Optional<KeyFollower> follower) {
-        LabBorder border = new LabBorder(lab);
+        LabBorder border = new LabBorder(lab, TroubleWords::inEnglish);
         OneShotClient client = new OneShotClient(border.tunnel());
         return new LabTerminal(
                 border,

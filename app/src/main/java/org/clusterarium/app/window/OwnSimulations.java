@@ -155,7 +155,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 .ifPresent(millis -> moment.nodes()
                         .keySet()
                         .forEach(node -> assumed.put(node, Map.of(Twin.NODE_TIMEOUT, Long.toString(millis)))));
-        Map<NodeId, Map<String, String>> configuration = shown.operations()
+        Map<NodeId, Map<String, String>> configuration = shown.inspection()
                 // the nodes of a paused simulation do not answer
                 .filter(work ->
                         shown.clock().filter(clock -> clock.speed() == 0).isEmpty())

@@ -22,11 +22,11 @@ import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.history.ForeignHistory;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.EventLog;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.Settings;
@@ -173,7 +173,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private void open(ConnectionSettings settings, Secrets secrets, boolean save, Consumer<Deployment> show) {
         threads.execute(() -> {
             end(settings.name()).join();
-            RemoteSession session = Connector.open(
+            RemoteSession session = Sessions.watch(
                     settings,
                     servers(settings, secrets),
                     sentinels(secrets),

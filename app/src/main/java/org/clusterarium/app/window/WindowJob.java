@@ -1,5 +1,6 @@
 package org.clusterarium.app.window;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,7 +73,8 @@ final class WindowJob {
         WindowHost host;
         try {
             host = WindowHost.open(
-                    () -> looks(loading.join().settings().window()),
+                    () -> looks(
+                            WindowSettingsJson.read(loading.join().settings().window())),
                     window -> announce(window, opening.join()),
                     () -> report.ifPresent(StartReport::painted));
         } catch (WindowException e) {
@@ -112,7 +114,8 @@ final class WindowJob {
             connections.close();
             keeper.close();
             Optional<String> last = window.moment().deployment().get().map(Deployment::name);
-            save(before -> new Settings(window.settings(), last.or(before::lastDeployment), connections.saved()));
+            save(before -> new Settings(
+                    WindowSettingsJson.write(window.settings()), last.or(before::lastDeployment), connections.saved()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -318,7 +321,7 @@ final class WindowJob {
 
         private synchronized void write() {
             isDue = false;
-            WindowSettings now = window.settings();
+            JsonNode now = WindowSettingsJson.write(window.settings());
             if (!writing.isShutdown()) {
                 writing.execute(
                         () -> save.accept(before -> new Settings(now, before.lastDeployment(), before.connections())));

@@ -17,6 +17,7 @@ import org.clusterarium.app.engine.migration.MigrationService;
 import org.clusterarium.app.engine.migration.Side;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.MigrationSide;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -29,6 +30,7 @@ import org.clusterarium.model.migration.Migrations.Outlook;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.words.TroubleWords;
 
 /** The migrations of the window. They have connections of their own, but change nothing unless the window has both sides in mode OPERATE. */
 final class WindowMigrations implements Migrations, AutoCloseable {
@@ -94,7 +96,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             held = secrets.thenApplyAsync(
                     known -> {
                         try {
-                            return MigrationSide.connect(access.with(known), end);
+                            return MigrationSide.connect(
+                                    new Sessions(access.with(known), warning -> {}, TroubleWords::inEnglish), end);
                         } catch (IOException e) {
                             throw new CompletionException(e);
                         }

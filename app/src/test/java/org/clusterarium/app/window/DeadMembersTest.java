@@ -14,8 +14,8 @@ import javafx.scene.Scene;
 import javafx.stage.Stage;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.CrowdedNode;
 import org.clusterarium.app.support.Eventually;
@@ -39,7 +39,7 @@ class DeadMembersTest {
                 CrowdedNode node = new CrowdedNode(MEMBERS, silent.getLocalPort())) {
             ConnectionSettings settings = ConnectionSettings.to("crowd", List.of(node.address()));
             try (RemoteSession session =
-                    Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
+                    Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
                 onWindowThread(() -> {
                     view.viewModel().watch(session);
                     return true;

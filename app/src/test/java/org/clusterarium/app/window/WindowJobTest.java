@@ -102,10 +102,10 @@ class WindowJobTest {
         Eventually.isTrue(
                 "the theme is remembered before the window closes",
                 () -> Files.exists(folder.resolve("settings.json"))
-                        && new SettingsFile(folder.resolve("settings.json"))
-                                        .load()
-                                        .settings()
-                                        .window()
+                        && WindowSettingsJson.read(new SettingsFile(folder.resolve("settings.json"))
+                                                .load()
+                                                .settings()
+                                                .window())
                                         .theme()
                                 == chosen);
         onWindowThread(() -> view.viewModel().moment().deployment().get().orElseThrow())

@@ -1,9 +1,14 @@
 package org.clusterarium.model.check;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -20,7 +25,7 @@ import org.clusterarium.model.topology.NodeId;
 public record ClusterObservation(
         List<NodeView> views,
         Map<NodeId, String> hosts,
-        Map<NodeId, NodeFacts> facts,
+        Map<NodeId, ServerState> facts,
         Map<NodeId, Long> currentEpochs,
         Map<NodeId, Map<String, String>> configuration) {
     /** @throws IllegalArgumentException without a view */
@@ -40,14 +45,74 @@ public record ClusterObservation(
         return new ClusterObservation(views, Map.of(), Map.of(), Map.of(), Map.of());
     }
 
+    /** What a snapshot shows: views, hosts and figures, but no epochs and no configuration. Empty if no node answers. */
+    public static Optional<ClusterObservation> of(DeploymentSnapshot snapshot) {
+        return of(snapshot, !snapshot.topology().has(Capability.BUS));
+    }
+
+    /** What a snapshot of a recording shows; empty if no node answers. Histories and logs keep one topology, which then counts as the view of each node. */
+    public static Optional<ClusterObservation> ofRecorded(DeploymentSnapshot snapshot) {
+        return of(snapshot, true);
+    }
+
+    private static Optional<ClusterObservation> of(DeploymentSnapshot snapshot, boolean sharesTopology) {
+        List<NodeView> views = new ArrayList<>();
+        snapshot.views().forEach((observer, view) -> views.add(new NodeView(observer, view)));
+        if (views.isEmpty() && sharesTopology) {
+            snapshot.nodes().values().stream()
+                    .filter(NodeStatus::reachable)
+                    .forEach(server -> views.add(new NodeView(server.id(), snapshot.topology())));
+        }
+        return views.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ClusterObservation(views, snapshot.hostNames(), serversOf(snapshot), Map.of(), Map.of()));
+    }
+
+    /** The state of each server that answered the last poll of the snapshot. */
+    public static Map<NodeId, ServerState> serversOf(DeploymentSnapshot snapshot) {
+        return updated(Map.of(), snapshot, false);
+    }
+
+    /** The topology that plans use: each node as it describes itself. Without views, it is the topology of the snapshot. */
+    public static ClusterTopology mergedTopology(DeploymentSnapshot snapshot) {
+        return of(snapshot).map(seen -> MergedView.of(seen.views())).orElse(snapshot.topology());
+    }
+
+    /** Returns this survey with the figures of a later snapshot, in which the topology has not changed. */
+    public ClusterObservation withFiguresOf(DeploymentSnapshot later) {
+        Map<NodeId, ServerState> now = updated(facts, later, false);
+        now.keySet().retainAll(facts.keySet());
+        return new ClusterObservation(views, hosts, now, currentEpochs, configuration);
+    }
+
+    /** Returns the views and figures of a later snapshot, with the configuration and probes of this survey. Empty if no node answers. */
+    public Optional<ClusterObservation> withViewsOf(DeploymentSnapshot later) {
+        Map<NodeId, ServerState> now = updated(facts, later, later.health().ok());
+        return of(later).map(seen -> new ClusterObservation(seen.views, seen.hosts, now, Map.of(), configuration));
+    }
+
+    private static Map<NodeId, ServerState> updated(
+            Map<NodeId, ServerState> earlier, DeploymentSnapshot snapshot, boolean isClusterUp) {
+        Map<NodeId, ServerState> servers = new TreeMap<>();
+        for (NodeStatus status : snapshot.nodes().values()) {
+            if (status.reachable()) {
+                servers.put(
+                        status.id(),
+                        earlier.getOrDefault(status.id(), ServerState.UNKNOWN).after(status, isClusterUp));
+            }
+        }
+        return servers;
+    }
+
     /** What dies together with the node. */
     public String hostOf(ClusterNode node) {
         return hosts.getOrDefault(node.id(), node.address().host());
     }
 
-    /** {@link NodeFacts#UNKNOWN} for a node that was not asked. */
-    public NodeFacts factsOf(NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN);
+    /** {@link ServerState#UNKNOWN} for a node that was not asked. */
+    public ServerState factsOf(NodeId node) {
+        return facts.getOrDefault(node, ServerState.UNKNOWN);
     }
 
     /** Its answers to CONFIG GET; empty if it gave none. */

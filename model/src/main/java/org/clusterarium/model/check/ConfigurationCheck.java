@@ -105,7 +105,7 @@ public final class ConfigurationCheck {
     }
 
     /** Nodes that run different versions; empty if all run the same. */
-    static Optional<Finding> checkVersions(Map<NodeId, NodeFacts> facts) {
+    static Optional<Finding> checkVersions(Map<NodeId, ServerState> facts) {
         Map<String, List<NodeId>> byVersion = new TreeMap<>();
         facts.forEach((node, known) -> {
             if (!known.version().isEmpty()) {

@@ -105,7 +105,7 @@ public final class HealthCheck {
                         .map(ClusterNode::id)
                         .collect(Collectors.toSet());
         List<NodeId> down = observation.facts().entrySet().stream()
-                .filter(node -> node.getValue().isDown())
+                .filter(node -> node.getValue().isClusterDown())
                 .map(Map.Entry::getKey)
                 .filter(node -> !idle.contains(node))
                 .toList();

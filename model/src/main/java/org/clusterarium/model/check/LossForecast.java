@@ -52,7 +52,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
      * @param facts replication offsets, where known
      * @param dying nodes; those already held for dead (FAIL, PFAIL) die with them
      */
-    public static LossForecast of(ClusterTopology topology, Map<NodeId, NodeFacts> facts, Collection<NodeId> dying) {
+    public static LossForecast of(ClusterTopology topology, Map<NodeId, ServerState> facts, Collection<NodeId> dying) {
         Set<NodeId> lost = new TreeSet<>(dying);
         topology.nodes().stream().filter(node -> !node.isUsable()).forEach(node -> lost.add(node.id()));
         List<ClusterNode> owners =
@@ -76,7 +76,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
                 .with(shown.topology().nodes().stream()
                         .map(node -> dead.contains(node.id()) ? suspected(node) : node)
                         .toList());
-        return of(known, SnapshotObservation.facts(shown), dying);
+        return of(known, ClusterObservation.serversOf(shown), dying);
     }
 
     private static ClusterNode suspected(ClusterNode node) {
@@ -107,7 +107,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
     }
 
     private static List<NodeId> candidates(
-            ClusterTopology topology, Map<NodeId, NodeFacts> facts, Set<NodeId> lost, NodeId master) {
+            ClusterTopology topology, Map<NodeId, ServerState> facts, Set<NodeId> lost, NodeId master) {
         return topology.replicasOf(master).stream()
                 .filter(replica -> !lost.contains(replica.id()) && !replica.has(NodeFlag.NOFAILOVER))
                 .filter(replica -> keepsUp(topology, facts, replica))
@@ -118,19 +118,19 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
     }
 
     /** Cut off from a master that lives, a replica grows too old to be promoted. */
-    private static boolean keepsUp(ClusterTopology topology, Map<NodeId, NodeFacts> facts, ClusterNode replica) {
-        return facts.getOrDefault(replica.id(), NodeFacts.UNKNOWN).masterLinkUp()
+    private static boolean keepsUp(ClusterTopology topology, Map<NodeId, ServerState> facts, ClusterNode replica) {
+        return facts.getOrDefault(replica.id(), ServerState.UNKNOWN).masterLinkUp()
                 || replica.masterId()
                         .flatMap(topology::node)
                         .filter(ClusterNode::isUsable)
                         .isEmpty();
     }
 
-    private static long offset(Map<NodeId, NodeFacts> facts, NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN).replicationOffset();
+    private static long offset(Map<NodeId, ServerState> facts, NodeId node) {
+        return facts.getOrDefault(node, ServerState.UNKNOWN).replicationOffset();
     }
 
-    private static OptionalLong lag(Map<NodeId, NodeFacts> facts, NodeId master, List<NodeId> candidates) {
+    private static OptionalLong lag(Map<NodeId, ServerState> facts, NodeId master, List<NodeId> candidates) {
         boolean isKnown = !candidates.isEmpty() && facts.containsKey(master) && facts.containsKey(candidates.get(0));
         return isKnown
                 ? OptionalLong.of(Math.max(0, offset(facts, master) - offset(facts, candidates.get(0))))
@@ -139,7 +139,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
 
     private static List<NodeId> unprotected(
             ClusterTopology topology,
-            Map<NodeId, NodeFacts> facts,
+            Map<NodeId, ServerState> facts,
             List<ClusterNode> owners,
             Set<NodeId> lost,
             List<Fate> fates) {

@@ -21,11 +21,11 @@ public final class PlacementCheck {
 
     private final ClusterTopology topology;
     private final Function<ClusterNode, String> hostOf;
-    private final Map<NodeId, NodeFacts> facts;
+    private final Map<NodeId, ServerState> facts;
     private final List<Finding> findings = new ArrayList<>();
 
     private PlacementCheck(
-            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, NodeFacts> facts) {
+            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, ServerState> facts) {
         this.topology = topology;
         this.hostOf = hostOf;
         this.facts = facts;
@@ -67,7 +67,7 @@ public final class PlacementCheck {
     }
 
     private static List<Finding> check(
-            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, NodeFacts> facts) {
+            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, ServerState> facts) {
         PlacementCheck check = new PlacementCheck(topology, hostOf, facts);
         check.checkMasters();
         check.checkReplicas();
@@ -114,7 +114,7 @@ public final class PlacementCheck {
     /** Its flag says only what it was told to be: one whose link to a living master is down has old data, and one may be forbidden to take over. */
     private boolean canTakeOver(ClusterNode replica, ClusterNode master) {
         boolean isCutOff = master.isUsable()
-                && !facts.getOrDefault(replica.id(), NodeFacts.UNKNOWN).masterLinkUp();
+                && !facts.getOrDefault(replica.id(), ServerState.UNKNOWN).masterLinkUp();
         return !replica.has(NodeFlag.FAIL)
                 && !replica.has(NodeFlag.NOADDR)
                 && !replica.has(NodeFlag.NOFAILOVER)

@@ -58,7 +58,7 @@ public final class ReplicaSettingCheck {
 
     /** A cache lives at its limit, so there only a backlog counts that takes nearly all of it. A node that refuses writes has a finding already. */
     private void checkBacklog(NodeId node) {
-        NodeFacts facts = observation.factsOf(node);
+        ServerState facts = observation.factsOf(node);
         long limit = facts.maxMemoryBytes();
         long backlog = bytes(node, BACKLOG);
         boolean willFill = limit > 0 && !facts.isNearlyFull() && facts.bytesWithFullBacklog() >= limit;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.topology.ClusterNode;
@@ -30,16 +31,16 @@ public final class ReplicationCheck {
     private ReplicationCheck() {}
 
     static List<Finding> check(ClusterObservation observation, ClusterTopology merged) {
-        Map<NodeId, NodeFacts> facts = observation.facts();
+        Map<NodeId, ServerState> facts = observation.facts();
         List<Finding> findings = new ArrayList<>();
         for (ClusterNode replica : merged.nodes()) {
             NodeId master = replica.masterId().orElse(null);
-            NodeFacts own = facts.get(replica.id());
+            ServerState own = facts.get(replica.id());
             if (master == null || own == null || replica.has(NodeFlag.FAIL)) {
                 continue;
             }
-            NodeFacts masters = facts.get(master);
-            NodeFacts known = facts.getOrDefault(master, NodeFacts.UNKNOWN);
+            ServerState masters = facts.get(master);
+            ServerState known = facts.getOrDefault(master, ServerState.UNKNOWN);
             boolean isTooOld = !RdbVersions.canCopy(own.version(), known.version());
             if (isTooOld) {
                 findings.add(new ReplicationFinding.ReplicaTooOld(
@@ -62,8 +63,9 @@ public final class ReplicationCheck {
                 findings.add(new ReplicationFinding.ReplicaLags(
                         replica.id(), master, masters.replicationOffset() - own.replicationOffset()));
             }
-            if (own.refusedWrites() > 0 && !isOfItsOwnFile(own, masters)) {
-                findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, own.refusedWrites()));
+            long refused = own.info().map(NodeInfo::refusedWrites).orElse(0L);
+            if (refused > 0 && !isOfItsOwnFile(own, masters)) {
+                findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, refused));
             } else if (own.lacksKeysOf(known)) {
                 findings.add(new ReplicationFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
             }
@@ -73,7 +75,7 @@ public final class ReplicationCheck {
 
     /** A master that has begun more copies than its replicas need, and has little room for what clients write meanwhile, will most likely begin again. */
     private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
-        NodeFacts masters = observation.factsOf(master);
+        ServerState masters = observation.factsOf(master);
         ReplicationFinding.CopyRepeats repeats = ReplicationFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
         if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_COPIES) {
@@ -89,17 +91,17 @@ public final class ReplicationCheck {
      * Whether the master has a replica whose link is not up yet. One that it does not let in, for want of a password, says now and then that it
      * copies.
      */
-    private static boolean isServed(NodeId master, Map<NodeId, NodeFacts> facts, ClusterTopology merged) {
+    private static boolean isServed(NodeId master, Map<NodeId, ServerState> facts, ClusterTopology merged) {
         long linked = merged.replicasOf(master).stream()
                 .flatMap(replica -> Stream.ofNullable(facts.get(replica.id())))
-                .filter(NodeFacts::masterLinkUp)
+                .filter(ServerState::masterLinkUp)
                 .count();
-        NodeFacts masters = facts.get(master);
+        ServerState masters = facts.get(master);
         return masters == null || masters.replicas().size() > linked;
     }
 
     /** Masters that were one with its replica before: a successor remembers whose data it goes on with. */
-    static List<NodeId> split(List<NodeId> masters, Map<NodeId, NodeFacts> facts) {
+    static List<NodeId> split(List<NodeId> masters, Map<NodeId, ServerState> facts) {
         return masters.stream()
                 .filter(one -> masters.stream()
                         .anyMatch(other -> !other.equals(one)
@@ -107,15 +109,15 @@ public final class ReplicationCheck {
                 .toList();
     }
 
-    private static Set<String> histories(NodeId node, Map<NodeId, NodeFacts> facts) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN).histories();
+    private static Set<String> histories(NodeId node, Map<NodeId, ServerState> facts) {
+        return facts.getOrDefault(node, ServerState.UNKNOWN).histories();
     }
 
     /**
      * Servers that copy members and are none. Where replicas appear at other addresses than those they announce, members cannot be told from others: nothing is
      * said unless the numbers fit.
      */
-    static List<Finding> outsiders(Map<NodeId, NodeFacts> facts, ClusterTopology merged) {
+    static List<Finding> outsiders(Map<NodeId, ServerState> facts, ClusterTopology merged) {
         List<Finding> findings = new ArrayList<>();
         Set<String> members = merged.nodes().stream()
                 .map(node -> node.address().hostAndPort())
@@ -156,7 +158,7 @@ public final class ReplicationCheck {
 
     /** A replica goes on copying any server that answers at the old address of its master. */
     public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
-        NodeFacts facts = observation.facts().get(replica);
+        ServerState facts = observation.facts().get(replica);
         return master.has(NodeFlag.NOADDR)
                 && facts != null
                 && !facts.obstacles().contains(WriteObstacle.UNTOLD)
@@ -179,7 +181,7 @@ public final class ReplicationCheck {
     }
 
     /** A replica understands a master of its own version; then it is the server that has counted too much. */
-    private static boolean isOfItsOwnFile(NodeFacts own, @Nullable NodeFacts masters) {
+    private static boolean isOfItsOwnFile(ServerState own, @Nullable ServerState masters) {
         return masters != null
                 && masters.version().equals(own.version())
                 && ReportedVersion.named(own.version())

@@ -34,7 +34,7 @@ public final class SnapshotCheck {
         findings = new LinkedHashSet<>(known);
     }
 
-    /** @param servers what the servers said, by {@link SnapshotObservation}; empty if none answers */
+    /** @param servers what the servers said, by {@link ClusterObservation}; empty if none answers */
     public static List<Finding> check(DeploymentSnapshot now, Optional<ClusterObservation> servers) {
         SnapshotCheck check = new SnapshotCheck(now, HealthCheck.check(servers, now.sentinels()));
         check.checkSilent();

@@ -103,7 +103,7 @@ final class WatchedServerCheck {
     /** It may have been linked after the Sentinel asked. */
     private boolean isLinked(NodeId replica) {
         return servers.map(seen -> seen.facts().get(replica))
-                .filter(NodeFacts::masterLinkUp)
+                .filter(ServerState::masterLinkUp)
                 .isPresent();
     }
 

@@ -65,7 +65,8 @@ public final class WriteCheck {
             if (facts.hiddenKeys() > 0) {
                 check.findings.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
             }
-            facts.repeatedImport()
+            facts.probes()
+                    .flatMap(ServerState.Probes::repeatedImport)
                     .ifPresent(repeated -> check.findings.add(new SlotFinding.ImportRepeats(
                             node, repeated.slots(), repeated.attempts(), repeated.reason(), repeated.task())));
             boolean isMaster = merged.node(node).filter(ClusterNode::isMaster).isPresent();
@@ -90,7 +91,7 @@ public final class WriteCheck {
         if (merged.has(Capability.SLOTS)) {
             return;
         }
-        Map<NodeId, NodeFacts> facts = observation.facts();
+        Map<NodeId, ServerState> facts = observation.facts();
         List<ClusterNode> asked = merged.nodes().stream()
                 .filter(node -> facts.containsKey(node.id()))
                 .toList();
@@ -98,7 +99,7 @@ public final class WriteCheck {
                 && asked.stream()
                         .allMatch(node -> node.masterId()
                                 .filter(master -> facts.containsKey(master)
-                                        || !facts.getOrDefault(node.id(), NodeFacts.UNKNOWN)
+                                        || !facts.getOrDefault(node.id(), ServerState.UNKNOWN)
                                                 .masterLinkUp())
                                 .isPresent());
         if (hasLostMaster || merged.masters().isEmpty() && !merged.nodes().isEmpty()) {
@@ -122,7 +123,7 @@ public final class WriteCheck {
         }
     }
 
-    private void checkDisk(NodeId node, NodeFacts facts, boolean isMaster) {
+    private void checkDisk(NodeId node, ServerState facts, boolean isMaster) {
         if (facts.obstacles().contains(WriteObstacle.APPEND_ONLY_FILE)
                 || facts.obstacles().contains(WriteObstacle.SNAPSHOT)) {
             Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(node));
@@ -138,12 +139,13 @@ public final class WriteCheck {
         }
     }
 
-    private void checkMaster(NodeId master, NodeFacts facts) {
+    private void checkMaster(NodeId master, ServerState facts) {
+        int goodReplicas = facts.info().map(NodeInfo::goodReplicas).orElse(0);
         Set<WriteObstacle> refusals = refusals(facts, observation.settingsOf(master));
         if (refusals.contains(WriteObstacle.REPLICAS)) {
             findings.add(new ServiceFinding.TooFewReplicas(master));
-        } else if (facts.goodReplicas() > 0 && facts.goodReplicas() == wantedReplicas(observation.settingsOf(master))) {
-            findings.add(new ServiceFinding.NoSpareReplica(master, facts.goodReplicas()));
+        } else if (goodReplicas > 0 && goodReplicas == wantedReplicas(observation.settingsOf(master))) {
+            findings.add(new ServiceFinding.NoSpareReplica(master, goodReplicas));
         }
         if (refusals.contains(WriteObstacle.PAUSED)) {
             findings.add(new ServiceFinding.ClientsPaused(master));
@@ -161,7 +163,7 @@ public final class WriteCheck {
      *
      * @param settings as CONFIG GET tells them, of {@link #SETTINGS}
      */
-    public static Set<WriteObstacle> refusals(NodeFacts facts, Map<String, String> settings) {
+    public static Set<WriteObstacle> refusals(ServerState facts, Map<String, String> settings) {
         Set<WriteObstacle> all = EnumSet.noneOf(WriteObstacle.class);
         all.addAll(facts.obstacles());
         all.removeAll(NO_REFUSALS);

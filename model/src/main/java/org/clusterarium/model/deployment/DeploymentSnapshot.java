@@ -137,6 +137,14 @@ public record DeploymentSnapshot(
         return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);
     }
 
+    /** The name of the host of each node. */
+    public Map<NodeId, String> hostNames() {
+        Map<NodeId, String> names = new TreeMap<>();
+        hosts.forEach(
+                host -> host.nodes().forEach(node -> names.put(node, host.host().name())));
+        return names;
+    }
+
     /** The host on which the server or Sentinel at this address runs. */
     public Optional<Host> hostAt(NodeAddress address) {
         return hosts.stream()

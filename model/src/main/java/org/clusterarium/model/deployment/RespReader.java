@@ -46,8 +46,16 @@ public final class RespReader {
 
     private long elements;
     private long position;
+    private boolean keepsValues = true;
 
     private record OpenArray(int length, List<NodeReply> items) {}
+
+    /** Makes a reader that only checks the syntax and the bounds, for a caller that leaves the decoding to a library. Its bulk strings are empty. */
+    public static RespReader withoutValues() {
+        RespReader reader = new RespReader();
+        reader.keepsValues = false;
+        return reader;
+    }
 
     /** Adds bytes of the connection. */
     public void feed(byte[] more) {
@@ -143,9 +151,9 @@ public final class RespReader {
 
     private @Nullable NodeReply bulk() throws TroubleException {
         int count = Math.min(bulkLength - bulkFilled, end - next);
-        if (bulkFilled == 0) {
+        if (keepsValues && bulkFilled == 0) {
             bulk = Arrays.copyOfRange(buffer, next, next + count);
-        } else {
+        } else if (keepsValues) {
             if (bulkFilled + count > bulk.length) {
                 bulk = Arrays.copyOf(bulk, (int) Math.min(bulkLength, 2L * (bulkFilled + count)));
             }

@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -42,7 +42,7 @@ public record Figures(
         boolean isLimited = !masters.isEmpty();
         for (ClusterNode master : masters) {
             long most = servers.map(known -> known.facts()
-                            .getOrDefault(master.id(), NodeFacts.UNKNOWN)
+                            .getOrDefault(master.id(), ServerState.UNKNOWN)
                             .maxMemoryBytes())
                     .orElse(0L);
             NodeStatus status = now.nodes().get(master.id());

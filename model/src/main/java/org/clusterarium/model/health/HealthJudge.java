@@ -16,7 +16,6 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SnapshotCheck;
-import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -111,8 +110,10 @@ public final class HealthJudge {
                 && now.views().isEmpty()
                 && now.topology().has(Capability.BUS);
         Optional<ClusterObservation> observation = valid.isPresent()
-                ? closer.map(one -> SnapshotObservation.refreshed(one, now))
-                : isOnePicture ? SnapshotObservation.ofRecorded(now) : SnapshotObservation.of(now, closer);
+                ? closer.map(one -> one.withFiguresOf(now))
+                : isOnePicture
+                        ? ClusterObservation.ofRecorded(now)
+                        : closer.map(one -> one.withViewsOf(now)).orElseGet(() -> ClusterObservation.of(now));
         HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
         evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), isOnePicture));
         evidence.wantsAdvice = deployment.present().remote().isPresent();

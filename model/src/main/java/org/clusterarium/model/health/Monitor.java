@@ -108,7 +108,7 @@ public final class Monitor {
     }
 
     private void start(DeploymentSnapshot now, boolean countsKeys) {
-        deployment.operations().ifPresent(servers -> follow(shared.start(servers, now, countsKeys)));
+        deployment.inspection().ifPresent(servers -> follow(shared.start(servers, now, countsKeys)));
     }
 
     private void follow(SharedSurveys.Run run) {

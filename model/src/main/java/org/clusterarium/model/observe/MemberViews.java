@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -74,7 +74,7 @@ public final class MemberViews {
 
     /** The views of the members together with what they say of themselves, for a check. */
     public static ClusterObservation observation(List<NodeObservation> answers) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();
         for (NodeObservation answer : answers) {
             answer.id().ifPresent(id -> {

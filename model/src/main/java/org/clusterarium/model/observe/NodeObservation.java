@@ -2,7 +2,7 @@ package org.clusterarium.model.observe;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
@@ -102,9 +102,9 @@ public record NodeObservation(
     }
 
     /** What it told of itself beyond its view. */
-    public NodeFacts facts() {
+    public ServerState facts() {
         boolean isDown = shape().has(Capability.BUS) && !cluster.ok();
-        return NodeFacts.of(info, isDown);
+        return ServerState.of(info, isDown);
     }
 
     /** What it forms with the others that it knows. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -68,7 +68,7 @@ public final class SettingTrial {
                 .findFirst()
                 .map(value -> ConfigValue.bytes(value.exact()).orElse(0))
                 .orElse(0L);
-        boolean lacksReplicas = info.master() && NodeFacts.of(info, false).lacksReplicas(wanted);
+        boolean lacksReplicas = info.master() && ServerState.of(info, false).lacksReplicas(wanted);
         return replies.getFirst().isOk() && !lacksReplicas;
     }
 

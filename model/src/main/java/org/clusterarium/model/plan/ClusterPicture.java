@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -27,7 +27,7 @@ import org.clusterarium.model.topology.SlotSet;
 public record ClusterPicture(
         ClusterTopology topology,
         Map<NodeId, String> hosts,
-        Map<NodeId, NodeFacts> facts,
+        Map<NodeId, ServerState> facts,
         SlotFigures figures,
         Watching watching) {
     public ClusterPicture {
@@ -37,7 +37,7 @@ public record ClusterPicture(
 
     /** Without Sentinels. */
     public ClusterPicture(
-            ClusterTopology topology, Map<NodeId, String> hosts, Map<NodeId, NodeFacts> facts, SlotFigures figures) {
+            ClusterTopology topology, Map<NodeId, String> hosts, Map<NodeId, ServerState> facts, SlotFigures figures) {
         this(topology, hosts, facts, figures, Watching.NONE);
     }
 
@@ -95,8 +95,8 @@ public record ClusterPicture(
                         && !watching.reports().holdingDown(node.address()).isEmpty();
     }
 
-    public NodeFacts factsOf(NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN);
+    public ServerState factsOf(NodeId node) {
+        return facts.getOrDefault(node, ServerState.UNKNOWN);
     }
 
     /** @throws RefusedException naming the node if it is no member */

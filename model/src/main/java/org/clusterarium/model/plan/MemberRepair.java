@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.ClusterNode;
@@ -209,7 +210,11 @@ final class MemberRepair {
         SlotSet openAtMaster =
                 merged.node(master.get()).map(ClusterNode::markedSlots).orElse(SlotSet.EMPTY);
         SlotSet onlyHere = open.minus(openAtMaster);
-        boolean hearsOfIt = request.observation().factsOf(master.get()).sharesOpenSlots();
+        boolean hearsOfIt = request.observation()
+                .factsOf(master.get())
+                .probes()
+                .filter(ServerState.Probes::sharesOpenSlots)
+                .isPresent();
         if (hearsOfIt && !onlyHere.isEmpty()) {
             PlanStep close = new PlanStep.CloseSlots(master.get(), onlyHere);
             if (!steps.contains(close)) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -128,17 +128,10 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
     /** A master that gave all its slots away has no keys either. */
     private static ClusterPicture after(ClusterPicture picture, Plan plan) {
         ClusterTopology topology = Projection.after(picture.topology(), plan);
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(picture.facts());
+        Map<NodeId, ServerState> facts = new TreeMap<>(picture.facts());
         plan.moves().stream().map(SlotMove::source).forEach(source -> {
             if (topology.node(source).filter(node -> node.slots().isEmpty()).isPresent()) {
-                facts.computeIfPresent(
-                        source,
-                        (id, known) -> new NodeFacts(
-                                0,
-                                known.usedMemoryBytes(),
-                                known.maxMemoryBytes(),
-                                known.replicationOffset(),
-                                known.masterLinkUp()));
+                facts.computeIfPresent(source, (id, known) -> known.withoutKeys(id));
             }
         });
         return new ClusterPicture(topology, picture.hosts(), facts, picture.figures());

@@ -1,7 +1,7 @@
 package org.clusterarium.model.plan;
 
 /** A plan cannot be made, or work cannot begin or go on. Programs decide by its {@link #reason()}; the message is that reason in English. */
-public final class RefusedException extends IllegalStateException {
+public class RefusedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final transient Reason reason;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -66,7 +66,7 @@ public final class RestorePlanner {
         }
     }
 
-    private static void requireFit(ClusterNode master, NodeFacts facts, BackupContent content) {
+    private static void requireFit(ClusterNode master, ServerState facts, BackupContent content) {
         if (facts.keys() > 0) {
             throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
         }

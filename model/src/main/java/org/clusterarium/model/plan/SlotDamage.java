@@ -9,7 +9,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.topology.ClusterNode;
@@ -30,7 +30,7 @@ final class SlotDamage {
 
     final SlotHoldings holdings;
     private final List<NodeView> views;
-    private final Map<NodeId, NodeFacts> facts;
+    private final Map<NodeId, ServerState> facts;
     /** The slots that others ascribe to each claimant, computed once: thousands of slots may be claimed twice. */
     private final Map<NodeId, SlotSet> believed = new TreeMap<>();
 
@@ -164,12 +164,12 @@ final class SlotDamage {
 
     /** Whether the node holds keys that it shows in no slot. */
     boolean hidesKeys(NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN).hiddenKeys() > 0;
+        return facts.getOrDefault(node, ServerState.UNKNOWN).hiddenKeys() > 0;
     }
 
     /** Whether the node takes no more keys. */
     boolean isFull(NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN).isFull();
+        return facts.getOrDefault(node, ServerState.UNKNOWN).isFull();
     }
 
     /** Whether the node can read the keys that the other one sends; true if one of them has not told its version. */
@@ -178,7 +178,7 @@ final class SlotDamage {
     }
 
     private String version(NodeId node) {
-        return facts.getOrDefault(node, NodeFacts.UNKNOWN).version();
+        return facts.getOrDefault(node, ServerState.UNKNOWN).version();
     }
 
     /** The master who answers for the node: itself, or the one it follows since it was replaced; empty if that could not be asked. */

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -195,7 +195,7 @@ final class MaintenanceRisks {
     /** In the middle of an upgrade, the version of the plan is unknown. */
     private static boolean isMixed(ClusterPicture picture) {
         return picture.facts().values().stream()
-                        .map(NodeFacts::version)
+                        .map(ServerState::version)
                         .distinct()
                         .count()
                 > 1;

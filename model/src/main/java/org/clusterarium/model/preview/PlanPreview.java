@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
@@ -212,13 +212,13 @@ public record PlanPreview(
                     .map(node -> new NodeState(
                             node.masterId(),
                             node.slots(),
-                            node.isMaster() ? held(id, until, Measure.KEYS, NodeFacts::keys) : OptionalLong.empty(),
+                            node.isMaster() ? held(id, until, Measure.KEYS, ServerState::keys) : OptionalLong.empty(),
                             node.isMaster()
-                                    ? held(id, until, Measure.BYTES, NodeFacts::usedMemoryBytes)
+                                    ? held(id, until, Measure.BYTES, ServerState::usedMemoryBytes)
                                     : OptionalLong.empty()));
         }
 
-        private OptionalLong held(NodeId node, List<SlotMove> until, Measure measure, ToLongFunction<NodeFacts> now) {
+        private OptionalLong held(NodeId node, List<SlotMove> until, Measure measure, ToLongFunction<ServerState> now) {
             boolean isNew = picture.topology().node(node).isEmpty();
             if (!isNew && !picture.facts().containsKey(node)) {
                 return OptionalLong.empty();

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -183,7 +183,7 @@ final class RiskAssessor {
             ran(RiskCheck.KEY_SIZES, false);
         }
         incoming.forEach((node, bytes) -> {
-            NodeFacts facts = picture.factsOf(node);
+            ServerState facts = picture.factsOf(node);
             long used = facts.usedMemoryBytes() + bytes;
             if (bytes > 0 && NodeInfo.isNearlyFull(used, facts.maxMemoryBytes())) {
                 risks.add(new Risk.Memory(node, used, facts.maxMemoryBytes(), isGuess));
@@ -277,8 +277,8 @@ final class RiskAssessor {
         }
         assessFollowers(failover.master(), failover.replica());
         assessRoom(failover.master(), failover.replica());
-        NodeFacts master = picture.facts().get(failover.master());
-        NodeFacts replica = picture.facts().get(failover.replica());
+        ServerState master = picture.facts().get(failover.master());
+        ServerState replica = picture.facts().get(failover.replica());
         ran(RiskCheck.LAG, failover.master(), failover.replica());
         // in a later step the two may have changed places: how far they are apart then is unknown
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
@@ -294,8 +294,8 @@ final class RiskAssessor {
 
     /** A replica ignores its {@code maxmemory}; as a master it deletes keys at once, or refuses writes. */
     private void assessRoom(NodeId master, NodeId successor) {
-        NodeFacts full = picture.factsOf(master);
-        NodeFacts own = picture.factsOf(successor);
+        ServerState full = picture.factsOf(master);
+        ServerState own = picture.factsOf(successor);
         ran(RiskCheck.MEMORY, master, successor);
         Risk risk = new Risk.Memory(successor, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
         if (own.isTooSmallFor(full) && !risks.contains(risk)) {

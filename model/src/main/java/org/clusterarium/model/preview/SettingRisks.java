@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -142,7 +142,7 @@ final class SettingRisks {
 
     /** A cache lives at its limit, so a limit that rises is no harm. */
     private Optional<SettingEffect> memory(ClusterNode node, long limit) {
-        NodeFacts facts = picture.factsOf(node.id());
+        ServerState facts = picture.factsOf(node.id());
         if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
             return Optional.empty();
         } else if (facts.usedMemoryBytes() >= limit) {
@@ -154,7 +154,7 @@ final class SettingRisks {
     }
 
     private Optional<SettingEffect> backlog(ClusterNode node, long size, PlanStep.Configure step) {
-        NodeFacts facts = picture.factsOf(node.id());
+        ServerState facts = picture.factsOf(node.id());
         long growth = size - ConfigValue.bytes(step.before()).orElse(0);
         long used = facts.bytesWithFullBacklog() + growth;
         if (growth > 0 && facts.maxMemoryBytes() > 0 && used >= facts.maxMemoryBytes()) {
@@ -201,7 +201,14 @@ final class SettingRisks {
         ClusterTopology topology = picture.topology();
         long own = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)
                 + topology.replicasOf(node.id()).size();
-        return limit <= own + Math.max(1, picture.factsOf(node.id()).clients())
+        return limit
+                        <= own
+                                + Math.max(
+                                        1,
+                                        picture.factsOf(node.id())
+                                                .info()
+                                                .map(NodeInfo::clients)
+                                                .orElse(0L))
                 ? Optional.of(SettingEffect.NO_CONNECTIONS)
                 : when(isLower, SettingEffect.FEWER_CONNECTIONS);
     }

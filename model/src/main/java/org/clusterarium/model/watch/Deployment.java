@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.trace.PastEvents;
 import org.clusterarium.model.trace.Timeline;
@@ -78,6 +79,11 @@ public interface Deployment {
     /** The work that can be done on it; absent where there is none to do, as in a recording. */
     default Optional<Operations> operations() {
         return Optional.empty();
+    }
+
+    /** Reads its servers on request; absent where there are none, as in a recording. */
+    default Optional<Inspection> inspection() {
+        return operations().map(Operations::inspection);
     }
 
     /** The surveys that its monitors share; absent where each monitor asks by itself. */

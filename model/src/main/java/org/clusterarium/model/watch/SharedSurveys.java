@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 
@@ -26,7 +26,7 @@ public final class SharedSurveys {
     }
 
     /** Begins a survey. Never blocks. */
-    public Run start(Operations servers, DeploymentSnapshot now, boolean countsKeys) {
+    public Run start(Inspection servers, DeploymentSnapshot now, boolean countsKeys) {
         Set<Measure> measures = countsKeys ? Set.of(Measure.KEYS) : Set.of();
         Run run = new Run(now, countsKeys, servers.survey(measures).toCompletableFuture());
         latest = Optional.of(run);

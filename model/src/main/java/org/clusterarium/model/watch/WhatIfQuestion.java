@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.ClusterNode;
@@ -52,7 +51,7 @@ public record WhatIfQuestion(
 
     /** Whether a replica shares a host with its master, or with another replica of it, while another host has none of them. */
     public boolean canSpread() {
-        Map<NodeId, String> hosts = SnapshotObservation.hosts(moment);
+        Map<NodeId, String> hosts = moment.hostNames();
         Set<String> all = Set.copyOf(hosts.values());
         return moment.topology().masters().stream().anyMatch(master -> {
             List<String> ofShard = Stream.concat(Stream.of(master), moment.topology().replicasOf(master.id()).stream())

@@ -141,11 +141,11 @@ class HealthCheckTest {
 
     @Test
     void whatIsKnownBesideTheTopologyIsJudgedToo() {
-        Map<NodeId, NodeFacts> facts = Map.of(
-                id(0), new NodeFacts(0, 0, 0, 9_000_000, true),
-                id(3), new NodeFacts(0, 0, 0, 1_000_000, true),
-                id(1), new NodeFacts(0, 0, 0, 5, true),
-                id(4), new NodeFacts(0, 0, 0, 5, false));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0), ServerStates.state(0, 0, 0, 9_000_000, true),
+                id(3), ServerStates.state(0, 0, 0, 1_000_000, true),
+                id(1), ServerStates.state(0, 0, 0, 5, true),
+                id(4), ServerStates.state(0, 0, 0, 5, false));
         Map<NodeId, Map<String, String>> configuration = Map.of(
                 id(0), Map.of("cluster-node-timeout", "15000", "dir", "/a"),
                 id(1), Map.of("cluster-node-timeout", "5000", "dir", "/b"));
@@ -163,12 +163,12 @@ class HealthCheckTest {
 
     @Test
     void aReplicaThatReceivesAFullCopyIsNotCalledCutOff() {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(
-                Map.of(id(4), NodeFacts.of(NodeInfo.parse("role:slave\r\nmaster_sync_in_progress:1\r\n"), false)));
+        Map<NodeId, ServerState> facts = new TreeMap<>(
+                Map.of(id(4), ServerState.of(NodeInfo.parse("role:slave\r\nmaster_sync_in_progress:1\r\n"), false)));
         assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
                 .contains(new ReplicationFinding.ReplicaCopies(id(4), id(1), 0, 0))
                 .doesNotContain(new ReplicationFinding.ReplicaLinkDown(id(4), id(1)));
-        facts.put(id(1), NodeFacts.of(NodeInfo.parse("role:master\r\nconnected_slaves:0\r\n"), false));
+        facts.put(id(1), ServerState.of(NodeInfo.parse("role:master\r\nconnected_slaves:0\r\n"), false));
         assertThat(HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of())))
                 .as("one without the master's password tries it each second")
                 .contains(new ReplicationFinding.ReplicaLinkDown(id(4), id(1)));
@@ -191,7 +191,7 @@ class HealthCheckTest {
         for (int i = 0; i < replicas.length; i++) {
             info.append("slave%d:ip=%s,port=%d,state=online\r\n".formatted(i, replicas[i].host(), replicas[i].port()));
         }
-        Map<NodeId, NodeFacts> facts = Map.of(id(0), NodeFacts.of(NodeInfo.parse(info.toString()), false));
+        Map<NodeId, ServerState> facts = Map.of(id(0), ServerState.of(NodeInfo.parse(info.toString()), false));
         return HealthCheck.check(new ClusterObservation(views(HEALTHY), Map.of(), facts, Map.of(), Map.of()));
     }
 

@@ -22,8 +22,8 @@ class LossForecastTest {
         return ONE_EACH.node(id(node)).orElseThrow().slots();
     }
 
-    private static NodeFacts at(long offset) {
-        return new NodeFacts(0, 0, 0, offset, true);
+    private static ServerState at(long offset) {
+        return ServerStates.state(0, 0, 0, offset, true);
     }
 
     @Test
@@ -71,7 +71,7 @@ class LossForecastTest {
 
     @Test
     void theLargestOffsetAsksFirstAndWhoNeverFailsOverDoesNotAsk() {
-        Map<NodeId, NodeFacts> facts = Map.of(id(4), at(10), id(7), at(20));
+        Map<NodeId, ServerState> facts = Map.of(id(4), at(10), id(7), at(20));
         assertThat(LossForecast.of(TWO_EACH, facts, List.of(id(1)))
                         .shards()
                         .get(0)

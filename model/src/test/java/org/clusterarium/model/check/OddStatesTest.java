@@ -123,7 +123,7 @@ class OddStatesTest {
 
     @Test
     void aReplicaCoversItsMasterOnlyWhileItFollowsIt() {
-        assertThat(check(HEALTHY, Map.of(id(3), new NodeFacts(0, 0, 0, 0, false))))
+        assertThat(check(HEALTHY, Map.of(id(3), ServerStates.state(0, 0, 0, 0, false))))
                 .contains(
                         new PlacementFinding.MasterWithoutReplica(id(0)),
                         new ReplicationFinding.ReplicaLinkDown(id(3), id(0)));
@@ -136,7 +136,7 @@ class OddStatesTest {
         assertThat(errorsOfAReplica("valkey 9.1.2", "valkey 9.1.2"))
                 .describedAs("it counts what it read from its own file at its start")
                 .isEmpty();
-        assertThat(check(HEALTHY, Map.of(id(3), NodeFacts.of(NodeInfo.parse(""), true))))
+        assertThat(check(HEALTHY, Map.of(id(3), ServerState.of(NodeInfo.parse(""), true))))
                 .containsExactly(
                         new SlotFinding.ClusterDown(List.of(id(3))), new ServiceFinding.FiguresHidden(List.of(id(3))));
     }
@@ -251,7 +251,7 @@ class OddStatesTest {
     }
 
     private static List<Finding> ofFirstMaster(String info, Map<String, String> settings) {
-        Map<NodeId, NodeFacts> facts = Map.of(id(0), NodeFacts.of(NodeInfo.parse(info), false));
+        Map<NodeId, ServerState> facts = Map.of(id(0), ServerState.of(NodeInfo.parse(info), false));
         return HealthCheck.check(new ClusterObservation(
                 HEALTHY.nodes().stream()
                         .map(node -> new NodeView(node.id(), HEALTHY))
@@ -263,7 +263,7 @@ class OddStatesTest {
     }
 
     private static List<Finding> ofFirstMaster(String info) {
-        return check(HEALTHY, Map.of(id(0), NodeFacts.of(NodeInfo.parse(info), false)));
+        return check(HEALTHY, Map.of(id(0), ServerState.of(NodeInfo.parse(info), false)));
     }
 
     private static List<Finding> errorsOfAReplica(String version, String ofMaster) {
@@ -271,7 +271,7 @@ class OddStatesTest {
                 HEALTHY,
                 Map.of(
                         id(3), replica(version),
-                        id(0), NodeFacts.of(NodeInfo.parse(versionLine(ofMaster)), false)));
+                        id(0), ServerState.of(NodeInfo.parse(versionLine(ofMaster)), false)));
     }
 
     private static String versionLine(String version) {
@@ -279,8 +279,8 @@ class OddStatesTest {
     }
 
     /** One that refused seven writes of its master. */
-    private static NodeFacts replica(String version) {
-        return NodeFacts.of(
+    private static ServerState replica(String version) {
+        return ServerState.of(
                 NodeInfo.parse(
                         versionLine(version) + "role:slave\r\nmaster_link_status:up\r\nunexpected_error_replies:7\r\n"),
                 false);
@@ -370,7 +370,7 @@ class OddStatesTest {
         return new ClusterObservation(
                 views(topology, Set.of(id(0))),
                 Map.of(),
-                Map.of(id(3), new NodeFacts(keysOfReplica, 0, 0, 0, true)),
+                Map.of(id(3), ServerStates.state(keysOfReplica, 0, 0, 0, true)),
                 Map.of(),
                 Map.of());
     }
@@ -395,7 +395,7 @@ class OddStatesTest {
         return HealthCheck.check(ClusterObservation.of(views));
     }
 
-    private static List<Finding> check(ClusterTopology topology, Map<NodeId, NodeFacts> facts) {
+    private static List<Finding> check(ClusterTopology topology, Map<NodeId, ServerState> facts) {
         return HealthCheck.check(
                 new ClusterObservation(views(topology, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of()));
     }

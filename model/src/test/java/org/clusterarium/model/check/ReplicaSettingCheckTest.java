@@ -171,8 +171,8 @@ class ReplicaSettingCheckTest {
     }
 
     /** @param info the version, and further lines of INFO */
-    private static NodeFacts facts(String info) {
-        return NodeFacts.of(NodeInfo.parse("redis_version:" + info + "\r\n"), false);
+    private static ServerState facts(String info) {
+        return ServerState.of(NodeInfo.parse("redis_version:" + info + "\r\n"), false);
     }
 
     private static List<Finding> check(String info, Map<String, String> master, Map<String, String> replica) {

@@ -212,7 +212,7 @@ class SentinelCheckTest {
         return new ClusterObservation(
                 List.of(new NodeView(id, new ClusterTopology(Shape.REPLICATION, List.of(node)))),
                 Map.of(),
-                Map.of(id, NodeFacts.UNKNOWN),
+                Map.of(id, ServerState.UNKNOWN),
                 Map.of(),
                 Map.of());
     }

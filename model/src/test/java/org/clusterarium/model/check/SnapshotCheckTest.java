@@ -108,7 +108,7 @@ class SnapshotCheckTest {
         ClusterObservation seen = new ClusterObservation(
                 List.of(new NodeView(M1, PAIR)),
                 Map.of(),
-                Map.of(M1, NodeFacts.UNKNOWN),
+                Map.of(M1, ServerState.UNKNOWN),
                 Map.of(),
                 Map.of(M1, settings));
         return HealthCheck.check(Optional.of(seen), SentinelReports.EMPTY);
@@ -149,7 +149,7 @@ class SnapshotCheckTest {
     }
 
     private static List<Finding> check(DeploymentSnapshot now) {
-        return SnapshotCheck.check(now, SnapshotObservation.of(now));
+        return SnapshotCheck.check(now, ClusterObservation.of(now));
     }
 
     private static HealthState state(List<Finding> findings) {

@@ -83,7 +83,7 @@ class TroubledClustersTest {
     /** A second after its death the others still call it connected, or suspect it one after the other. */
     @Test
     void aMasterThatHasJustDiedIsAnOutageAndItsReplicaIsNamed() {
-        NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
+        ServerState lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         List<Finding> findings = check(views(HEALTHY, Set.of(id(0))), Map.of(id(3), lost), TIMEOUT);
         assertThat(findings).containsExactly(new MembershipFinding.MasterSilent(id(0), List.of(id(3)), 2, 24));
         assertThat(findings.getFirst().state()).isEqualTo(HealthState.OUTAGE);
@@ -95,7 +95,7 @@ class TroubledClustersTest {
         for (int dead = 0; dead < 2; dead++) {
             suspected = Clusters.change(suspected, id(dead), node -> Clusters.flagged(node, NodeFlag.PFAIL));
         }
-        NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
+        ServerState lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
         assertThat(check(views(suspected, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
                 .contains(
                         new MembershipFinding.MasterSilent(id(0), List.of(), 2, 0),
@@ -104,7 +104,7 @@ class TroubledClustersTest {
 
     @Test
     void mastersThatHaveJustDiedDoNotCountAsVoters() {
-        NodeFacts lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
+        ServerState lost = info("role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:2\r\n");
 
         assertThat(check(views(HEALTHY, Set.of(id(0), id(1))), Map.of(id(3), lost, id(4), lost), TIMEOUT))
                 .contains(new MembershipFinding.MasterSilent(id(0), List.of(), 2, 0));
@@ -153,19 +153,22 @@ class TroubledClustersTest {
 
     @Test
     void aReplicaThatCouldNotHoldTheDataOfItsMasterIsARisk() {
-        Map<NodeId, NodeFacts> facts = Map.of(
-                id(0), new NodeFacts(9, 2_000, 0, 0, true),
-                id(3), new NodeFacts(9, 900, 1_000, 0, true),
-                id(1), new NodeFacts(9, 2_000, 0, 0, true),
-                id(4), new NodeFacts(9, 900, 3_000, 0, true));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0), ServerStates.state(9, 2_000, 0, 0, true),
+                id(3), ServerStates.state(9, 900, 1_000, 0, true),
+                id(1), ServerStates.state(9, 2_000, 0, 0, true),
+                id(4), ServerStates.state(9, 900, 3_000, 0, true));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of()))
                 .containsExactly(new ReplicationFinding.ReplicaTooSmall(id(3), id(0), 1_000, 2_000));
     }
 
     @Test
     void aFullCacheWhoseReplicaHasTheSameLimitIsWell() {
-        Map<NodeId, NodeFacts> facts =
-                Map.of(id(0), new NodeFacts(9, 1_010, 1_000, 0, true), id(3), new NodeFacts(9, 1_005, 1_000, 0, true));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0),
+                ServerStates.state(9, 1_010, 1_000, 0, true),
+                id(3),
+                ServerStates.state(9, 1_005, 1_000, 0, true));
         assertThat(check(views(HEALTHY, Set.of()), facts, Map.of())).isEmpty();
     }
 
@@ -173,7 +176,7 @@ class TroubledClustersTest {
     @Test
     void aNewMasterWithoutSlotsThatHoldsTheClusterForDownIsNoOutage() {
         ClusterTopology grown = Clusters.fresh(3, 1, 1);
-        NodeFacts refusing = NodeFacts.of(NodeInfo.parse("role:master\r\n"), true);
+        ServerState refusing = ServerState.of(NodeInfo.parse("role:master\r\n"), true);
         assertThat(check(views(grown, Set.of()), Map.of(id(3), refusing), Map.of()))
                 .noneMatch(SlotFinding.ClusterDown.class::isInstance);
         assertThat(check(views(grown, Set.of()), Map.of(id(0), refusing), Map.of()))
@@ -182,7 +185,7 @@ class TroubledClustersTest {
 
     @Test
     void aReplicaThatIsOlderThanItsMasterIsARisk() {
-        Map<NodeId, NodeFacts> facts = Map.of(
+        Map<NodeId, ServerState> facts = Map.of(
                 id(0), info("redis_version:8.6.3\r\nrole:master\r\n"),
                 id(3), info("redis_version:7.0.15\r\nrole:slave\r\nmaster_link_status:up\r\n"),
                 id(1), info("redis_version:7.0.15\r\nrole:master\r\n"),
@@ -292,7 +295,8 @@ class TroubledClustersTest {
                 failedOver,
                 id(0),
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
-        NodeFacts hiding = new NodeFacts(500, 0, 0, 0, true).closer(0, false, Set.of(), 0, 500, Optional.empty());
+        ServerState hiding = ServerStates.state(500, 0, 0, 0, true)
+                .with(new ServerState.Probes(0, false, Set.of(), 0, 500, Optional.empty()));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -306,10 +310,11 @@ class TroubledClustersTest {
 
     @Test
     void everyPlanThatLeavesAMasterWithoutTheReplicasThatItAsksForSaysSo() {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         HEALTHY.nodes()
-                .forEach(node ->
-                        facts.put(node.id(), NodeFacts.UNKNOWN.closer(0, false, Set.of(), 1, 0, Optional.empty())));
+                .forEach(node -> facts.put(
+                        node.id(),
+                        ServerState.UNKNOWN.with(new ServerState.Probes(0, false, Set.of(), 1, 0, Optional.empty()))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,
@@ -443,8 +448,8 @@ class TroubledClustersTest {
         return HEALTHY.slotsOf(id(number));
     }
 
-    private static NodeFacts info(String lines) {
-        return NodeFacts.of(NodeInfo.parse(lines), false);
+    private static ServerState info(String lines) {
+        return ServerState.of(NodeInfo.parse(lines), false);
     }
 
     private static List<NodeView> views(ClusterTopology topology, Set<NodeId> silent) {
@@ -455,7 +460,7 @@ class TroubledClustersTest {
     }
 
     private static ClusterObservation observation(
-            List<NodeView> views, Map<NodeId, NodeFacts> facts, Map<String, String> settings) {
+            List<NodeView> views, Map<NodeId, ServerState> facts, Map<String, String> settings) {
         Map<NodeId, Map<String, String>> configuration = new TreeMap<>();
         if (!settings.isEmpty()) {
             views.forEach(view -> configuration.put(view.observer(), settings));
@@ -464,7 +469,7 @@ class TroubledClustersTest {
     }
 
     private static List<Finding> check(
-            List<NodeView> views, Map<NodeId, NodeFacts> facts, Map<String, String> settings) {
+            List<NodeView> views, Map<NodeId, ServerState> facts, Map<String, String> settings) {
         return HealthCheck.check(observation(views, facts, settings));
     }
 }

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.Seeds;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
@@ -128,12 +129,12 @@ class MembershipPlannersTest {
     @Test
     void theReplicaThatLostLeastTakesOverInTheWayThatTheMasterPermits() {
         ClusterTopology topology = Clusters.fresh(3, 0, 2);
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
-        facts.put(id(3), new NodeFacts(0, 0, 0, 500, true));
-        facts.put(id(6), new NodeFacts(0, 0, 0, 900, true));
+        Map<NodeId, ServerState> facts = new TreeMap<>();
+        facts.put(id(3), ServerStates.state(0, 0, 0, 500, true));
+        facts.put(id(6), ServerStates.state(0, 0, 0, 900, true));
         assertThat(failover(topology, facts, false))
                 .isEqualTo(new PlanStep.Failover(id(6), id(0), FailoverMode.ORDERLY));
-        facts.put(id(6), new NodeFacts(0, 0, 0, 900, false));
+        facts.put(id(6), ServerStates.state(0, 0, 0, 900, false));
         assertThat(failover(topology, facts, false))
                 .isEqualTo(new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY));
         ClusterTopology dead = Clusters.failed(topology, id(0));
@@ -245,7 +246,7 @@ class MembershipPlannersTest {
         assertRefused(picture, id(4), id(0), "already follows");
         assertRefused(picture, id(4), id(5), "Not a master");
         ClusterPicture withKeys = new ClusterPicture(
-                topology, Map.of(), Map.of(id(3), new NodeFacts(7, 0, 0, 0, true)), SlotFigures.UNKNOWN);
+                topology, Map.of(), Map.of(id(3), ServerStates.state(7, 0, 0, 0, true)), SlotFigures.UNKNOWN);
         assertRefused(withKeys, id(3), id(0), "keys");
     }
 
@@ -291,7 +292,7 @@ class MembershipPlannersTest {
                 .withMessageContaining(reason);
     }
 
-    private static PlanStep failover(ClusterTopology topology, Map<NodeId, NodeFacts> facts, boolean takeover) {
+    private static PlanStep failover(ClusterTopology topology, Map<NodeId, ServerState> facts, boolean takeover) {
         ClusterPicture picture = new ClusterPicture(topology, Map.of(), facts, SlotFigures.UNKNOWN);
         return FailoverPlanner.plan(picture, new FailoverRequest(id(0), Optional.empty(), takeover))
                 .steps()

@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
@@ -202,8 +203,8 @@ class OddRepairsTest {
                         new PlanStep.CloseSlots(id(0), SlotSet.of(new SlotRange(9, 9))),
                         new PlanStep.AwaitAgreement(6));
         ClusterTopology replica = Clusters.change(HEALTHY, id(3), node -> node.withOpenSlots(List.of(open)));
-        Map<NodeId, NodeFacts> facts =
-                Map.of(id(0), NodeFacts.UNKNOWN.closer(0, true, Set.of(), 0, 0, Optional.empty()));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0), ServerState.UNKNOWN.with(new ServerState.Probes(0, true, Set.of(), 0, 0, Optional.empty())));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))
@@ -236,15 +237,15 @@ class OddRepairsTest {
 
     /** @param most {@code maxmemory} of a target that uses 99 bytes */
     private static FixPlan fixWithMemory(ClusterTopology topology, SlotHoldings holdings, long most) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(Map.of(id(1), new NodeFacts(7, 99, most, 0, true)));
+        Map<NodeId, ServerState> facts = new TreeMap<>(Map.of(id(1), ServerStates.state(7, 99, most, 0, true)));
         return FixPlanner.plan(new FixRequest(
                 new ClusterObservation(views(topology, Set.of()), Map.of(), facts, Map.of(), Map.of()),
                 holdings,
                 Set.of()));
     }
 
-    private static NodeFacts ofVersion(String version) {
-        return NodeFacts.of(NodeInfo.parse(version.replace(" ", "_version:") + "\r\n"), false);
+    private static ServerState ofVersion(String version) {
+        return ServerState.of(NodeInfo.parse(version.replace(" ", "_version:") + "\r\n"), false);
     }
 
     /** In the middle of an upgrade a master was replaced, and its successor does not know that the slot was leaving. */
@@ -286,7 +287,7 @@ class OddRepairsTest {
 
     /** The first has most of the keys. */
     private static List<PlanStep> fixVersions(ClusterTopology topology, String first, String second) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(Map.of(id(0), ofVersion(first), id(1), ofVersion(second)));
+        Map<NodeId, ServerState> facts = new TreeMap<>(Map.of(id(0), ofVersion(first), id(1), ofVersion(second)));
         return FixPlanner.plan(new FixRequest(
                         new ClusterObservation(views(topology, Set.of()), Map.of(), facts, Map.of(), Map.of()),
                         new SlotHoldings(Map.of(9, Map.of(id(0), 5L, id(1), 2L))),

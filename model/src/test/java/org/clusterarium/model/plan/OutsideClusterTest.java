@@ -14,9 +14,10 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.HealthCheck;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -64,8 +65,8 @@ class OutsideClusterTest {
                 topology, Map.of(), Map.of(id(0), facts(2), id(1), facts(1), id(2), facts(2)), SlotFigures.UNKNOWN);
     }
 
-    private static NodeFacts facts(long offset) {
-        return new NodeFacts(100, 1_000, 0, offset, true);
+    private static ServerState facts(long offset) {
+        return ServerStates.state(100, 1_000, 0, offset, true);
     }
 
     private static List<Risk> risks(ClusterPicture picture, Plan plan) {
@@ -148,11 +149,11 @@ class OutsideClusterTest {
     }
 
     private static List<Finding> ofMasters(String... ids) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         for (int i = 0; i < 2; i++) {
             String info =
                     "role:master\r\nmaster_replid:" + ids[2 * i] + "\r\nmaster_replid2:" + ids[2 * i + 1] + "\r\n";
-            facts.put(id(i), NodeFacts.of(NodeInfo.parse(info), false));
+            facts.put(id(i), ServerState.of(NodeInfo.parse(info), false));
         }
         ClusterTopology both = new ClusterTopology(
                 Shape.REPLICATION, List.of(server(0, Optional.empty()), server(1, Optional.empty())));

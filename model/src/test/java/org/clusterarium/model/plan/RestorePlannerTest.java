@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -41,8 +41,8 @@ class RestorePlannerTest {
     }
 
     private static ClusterPicture cluster(String info) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
-        NodeFacts told = NodeFacts.of(NodeInfo.of(InfoReply.parse(info)), false);
+        Map<NodeId, ServerState> facts = new TreeMap<>();
+        ServerState told = ServerState.of(NodeInfo.of(InfoReply.parse(info)), false);
         for (int i = 0; i < 3; i++) {
             facts.put(id(i), told);
         }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
@@ -57,7 +57,7 @@ class SentinelPlannerTest {
     @CsvSource({"4.0.14, true", "6.0.16, true", "6.2.0, false", "8.8.0, false"})
     void aMasterThatCannotPauseItsWritersIsARisk(String version, boolean isRisk) {
         ClusterPicture plain = picture(new Sentinels(3));
-        NodeFacts facts = NodeFacts.of(NodeInfo.parse("redis_version:" + version + "\r\nrole:master\r\n"), false);
+        ServerState facts = ServerState.of(NodeInfo.parse("redis_version:" + version + "\r\nrole:master\r\n"), false);
         ClusterPicture known = new ClusterPicture(
                 plain.topology(), plain.hosts(), Map.of(server(1), facts), plain.figures(), plain.watching());
 

@@ -12,8 +12,9 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -62,9 +63,9 @@ class PlanPreviewTest {
             int masters = random.nextInt(2, 11);
             ClusterTopology topology = Clusters.random(random, masters, false);
             SlotLoad load = Clusters.load(random);
-            Map<NodeId, NodeFacts> facts = topology.masters().stream()
+            Map<NodeId, ServerState> facts = topology.masters().stream()
                     .collect(Collectors.toMap(
-                            ClusterNode::id, master -> new NodeFacts(load.sum(master.slots()), 0, 0, 0, true)));
+                            ClusterNode::id, master -> ServerStates.state(load.sum(master.slots()), 0, 0, 0, true)));
             ClusterPicture picture = picture(topology, load, facts);
             Plan plan = RebalancePlanner.plan(picture, RebalanceRequest.bySlots());
             PlanPreview preview = PlanPreview.of(plan, picture, MoveRates.DEFAULT);
@@ -107,7 +108,7 @@ class PlanPreviewTest {
     void withoutFiguresOfSlotsTheTimeFollowsWhatTheSourceHas() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ClusterPicture picture = new ClusterPicture(
-                topology, Map.of(), Map.of(id(0), new NodeFacts(6_000_000, 0, 0, 0, true)), SlotFigures.UNKNOWN);
+                topology, Map.of(), Map.of(id(0), ServerStates.state(6_000_000, 0, 0, 0, true)), SlotFigures.UNKNOWN);
         int half = topology.node(id(0)).orElseThrow().slots().size() / 2;
         Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Number(id(1), half, List.of(id(0))));
         PlanPreview preview =
@@ -145,7 +146,7 @@ class PlanPreviewTest {
         java.util.Arrays.fill(bytes, 10_000);
         bytes[5] = 500_000_000;
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
-        Map<NodeId, NodeFacts> facts = Map.of(id(1), new NodeFacts(1, 900_000_000, 1_000_000_000, 0, true));
+        Map<NodeId, ServerState> facts = Map.of(id(1), ServerStates.state(1, 900_000_000, 1_000_000_000, 0, true));
         ClusterPicture picture = picture(topology, SlotLoad.of(bytes), facts);
         SlotSet slots = SlotSet.of(new SlotRange(0, 9));
         Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Chosen(id(1), slots));
@@ -161,9 +162,9 @@ class PlanPreviewTest {
     @Test
     void aTargetWithoutRoomIsNamedAlsoWhereTheMemoryOfSlotsWasNotMeasured() {
         ClusterTopology topology = Clusters.fresh(2, 0, 1);
-        Map<NodeId, NodeFacts> facts = Map.of(
-                id(0), new NodeFacts(100, 800_000_000, 0, 0, true),
-                id(1), new NodeFacts(1, 600_000_000, 1_000_000_000, 0, true));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0), ServerStates.state(100, 800_000_000, 0, 0, true),
+                id(1), ServerStates.state(1, 600_000_000, 1_000_000_000, 0, true));
         Plan half = ReshardPlanner.plan(
                 ClusterPicture.of(topology),
                 new ReshardRequest.Chosen(id(1), SlotSet.of(new SlotRange(0, HashSlot.COUNT / 4 - 1))));
@@ -188,8 +189,8 @@ class PlanPreviewTest {
     @Test
     void failoversTellWhatIsLost() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
-        Map<NodeId, NodeFacts> facts =
-                Map.of(id(0), new NodeFacts(0, 0, 0, 900, true), id(3), new NodeFacts(0, 0, 0, 700, true));
+        Map<NodeId, ServerState> facts =
+                Map.of(id(0), ServerStates.state(0, 0, 0, 900, true), id(3), ServerStates.state(0, 0, 0, 700, true));
         assertThat(failoverRisks(topology, facts)).contains(new Risk.Lag(id(3), id(0), 200, true));
         ClusterTopology dead = Clusters.failed(Clusters.failed(topology, id(0)), id(1));
         assertThat(failoverRisks(dead, facts))
@@ -199,8 +200,11 @@ class PlanPreviewTest {
 
     @Test
     void anHeirThatIsTooSmallForItsMastersDataIsNamed() {
-        Map<NodeId, NodeFacts> facts = Map.of(
-                id(0), new NodeFacts(9, 50 << 20, 0, 0, true), id(3), new NodeFacts(9, 50 << 20, 10 << 20, 0, true));
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0),
+                ServerStates.state(9, 50 << 20, 0, 0, true),
+                id(3),
+                ServerStates.state(9, 50 << 20, 10 << 20, 0, true));
         assertThat(failoverRisks(Clusters.fresh(3, 0, 1), facts))
                 .contains(new Risk.Memory(id(3), 50 << 20, 10 << 20, false));
     }
@@ -209,7 +213,7 @@ class PlanPreviewTest {
     void aFailoverToANewerVersionTellsWhoCannotFollow() {
         ClusterTopology topology = Clusters.fresh(3, 0, 2);
         NodeId sibling = topology.replicasOf(id(0)).get(1).id();
-        Map<NodeId, NodeFacts> facts = Map.of(
+        Map<NodeId, ServerState> facts = Map.of(
                 id(0), running("redis 7.0.15"), id(3), running("valkey 9.1.2"), sibling, running("valkey 9.1.2"));
         assertThat(failoverRisks(topology, facts))
                 .filteredOn(Risk.CannotFollow.class::isInstance)
@@ -226,16 +230,16 @@ class PlanPreviewTest {
                 .contains(new Risk.CannotFollow(id(3), "Valkey 8.1.1", id(1), "Valkey 9.1.2"));
     }
 
-    private static NodeFacts running(String version) {
+    private static ServerState running(String version) {
         InfoReply info = InfoReply.parse("role:master\r\n" + version.replace(" ", "_version:") + "\r\n");
-        return NodeFacts.of(NodeInfo.of(info), false);
+        return ServerState.of(NodeInfo.of(info), false);
     }
 
     @Test
     void aMasterThatComesBackLaterIsNotSaidToLagBehindItsReplicaOfToday() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
-        Map<NodeId, NodeFacts> facts =
-                Map.of(id(0), new NodeFacts(0, 0, 0, 700, true), id(3), new NodeFacts(0, 0, 0, 763, true));
+        Map<NodeId, ServerState> facts =
+                Map.of(id(0), ServerStates.state(0, 0, 0, 700, true), id(3), ServerStates.state(0, 0, 0, 763, true));
         ClusterPicture picture = new ClusterPicture(topology, Map.of(), facts, SlotFigures.UNKNOWN);
         Plan there = FailoverPlanner.plan(picture, new FailoverRequest(id(0), Optional.empty(), false));
         List<PlanStep> steps = new ArrayList<>(there.steps());
@@ -275,7 +279,7 @@ class PlanPreviewTest {
                 .noneMatch(Risk.Placement.class::isInstance);
     }
 
-    private static List<Risk> failoverRisks(ClusterTopology topology, Map<NodeId, NodeFacts> facts) {
+    private static List<Risk> failoverRisks(ClusterTopology topology, Map<NodeId, ServerState> facts) {
         ClusterPicture picture = picture(topology, SlotLoad.UNIFORM, facts);
         Plan plan = FailoverPlanner.plan(picture, new FailoverRequest(id(0), Optional.empty(), true));
         return PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks();
@@ -310,7 +314,7 @@ class PlanPreviewTest {
                         new Risk.FullCopy(id(3), id(1), 0));
     }
 
-    private static ClusterPicture picture(ClusterTopology topology, SlotLoad load, Map<NodeId, NodeFacts> facts) {
+    private static ClusterPicture picture(ClusterTopology topology, SlotLoad load, Map<NodeId, ServerState> facts) {
         return new ClusterPicture(
                 topology, Map.of(), facts, new SlotFigures(Optional.of(load), Optional.of(load), Optional.empty()));
     }

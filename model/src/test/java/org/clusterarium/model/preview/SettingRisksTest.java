@@ -7,7 +7,7 @@ import static org.clusterarium.model.plan.Clusters.id;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -28,11 +28,11 @@ class SettingRisksTest {
 
     /** Each node uses 10 MB. */
     private static ClusterPicture picture(String version, long maxMemoryMegabytes) {
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         CLUSTER.nodes()
                 .forEach(node -> facts.put(
                         node.id(),
-                        NodeFacts.of(
+                        ServerState.of(
                                 NodeInfo.parse(String.join(
                                         "\r\n",
                                         "redis_version:" + version,

@@ -1,6 +1,5 @@
 package org.clusterarium.screenshots.scene;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.MemberViews;
@@ -57,7 +56,7 @@ final class StandingLook {
         ClusterTopology merged = MergedView.of(views);
         boolean keysWanted = measures.contains(Measure.KEYS) || measures.contains(Measure.BYTES);
         boolean bytesWanted = measures.contains(Measure.BYTES);
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();
         for (NodeObservation answer : answers) {
             NodeId node = answer.id().orElseThrow();
@@ -76,11 +75,7 @@ final class StandingLook {
             count(master, keysWanted, bytesWanted);
         }
         lab.runFor(TAKES_MICROS);
-        Map<NodeId, String> hosts = new LinkedHashMap<>();
-        lab.latest()
-                .hosts()
-                .forEach(host ->
-                        host.nodes().forEach(node -> hosts.put(node, host.host().name())));
+        Map<NodeId, String> hosts = lab.latest().hostNames();
         return new ClusterSurvey(
                 lab.nowMicros(),
                 new ClusterObservation(views, hosts, facts, epochs, configuration),
@@ -98,8 +93,8 @@ final class StandingLook {
     }
 
     /** The nodes have no limit of memory. */
-    private static NodeFacts facts(NodeObservation answer) {
-        return NodeFacts.of(answer.info(), false);
+    private static ServerState facts(NodeObservation answer) {
+        return ServerState.of(answer.info(), false);
     }
 
     private void count(ClusterNode master, boolean keysWanted, boolean bytesWanted) {

@@ -15,6 +15,7 @@ import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -42,7 +43,7 @@ import org.clusterarium.simulator.workload.ProbeKeys;
  * Work on a virtual lab. It stands still as the lab does: an operation that begins is at once shown in its midst, the first moves carried out
  * by the nodes and the next under way. On the thread of the caller, which is the only one that may run the lab then.
  */
-final class StandingOperations implements Operations {
+final class StandingOperations implements Operations, Inspection {
     /** The percentage of the moves that are carried out. */
     private static final int DONE_PERCENT = 40;
     /** Moves under way beside each other. */
@@ -53,6 +54,11 @@ final class StandingOperations implements Operations {
 
     StandingOperations(VirtualLab lab) {
         this.lab = lab;
+    }
+
+    @Override
+    public Inspection inspection() {
+        return this;
     }
 
     @Override

@@ -138,6 +138,7 @@ final class ProbeConnections implements AutoCloseable {
         RedisURI.Builder server = RedisURI.builder()
                 .withHost(node.substring(0, colon))
                 .withPort(Integer.parseInt(node.substring(colon + 1)))
+                .withClientName("clusterarium-probe")
                 .withTimeout(timeout);
         password.ifPresent(text -> server.withPassword(text.toCharArray()));
         return server.build();

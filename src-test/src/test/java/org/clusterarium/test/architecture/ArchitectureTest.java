@@ -62,7 +62,11 @@ class ArchitectureTest {
                         ROOT + "views..", ROOT + "simulator..", ROOT + "embeddednode..", ROOT + "app.."),
                 PackageRules.ignorantOf(ROOT + "simulator..", ROOT + "views..", ROOT + "app..", "javafx.."),
                 PackageRules.ignorantOf(
-                        ROOT + "app.engine..", ROOT + "app.cli..", ROOT + "app.window..", ROOT + "app.collector.."),
+                        ROOT + "app.engine..",
+                        ROOT + "app.cli..",
+                        ROOT + "app.window..",
+                        ROOT + "app.collector..",
+                        ROOT + "views.."),
                 PackageRules.ignorantOf(ROOT + "app.window..", ROOT + "app.cli.."),
                 PackageRules.ignorantOf(ROOT + "app.cli..", ROOT + "app.window.."),
                 PackageRules.createdOnlyIn(Finding.class, ROOT + "model..", ROOT + "screenshots.."),

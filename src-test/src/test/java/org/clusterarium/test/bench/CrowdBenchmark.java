@@ -17,8 +17,8 @@ import javafx.stage.Stage;
 import org.clusterarium.app.engine.connect.AuditLog;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.NodeAddress;
@@ -117,7 +117,7 @@ class CrowdBenchmark {
     private RemoteSession connect(CrowdCluster crowd) {
         ConnectionSettings settings = ConnectionSettings.to(
                 "crowd", List.of(new NodeAddress("127.0.0.1", crowd.server(0).port(), 0)));
-        return Connector.open(
+        return Sessions.watch(
                 settings,
                 SecretSupplier.NONE,
                 Tunnel.NONE,

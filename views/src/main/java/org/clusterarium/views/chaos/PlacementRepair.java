@@ -73,6 +73,7 @@ final class PlacementRepair {
         cancel();
         if (!successors.isEmpty()) {
             operations
+                    .inspection()
                     .survey(Set.of())
                     .thenCompose(seen -> operations.start(
                             MaintenancePlanner.failBack(seen.picture(), successors), OperationPace.FULL))

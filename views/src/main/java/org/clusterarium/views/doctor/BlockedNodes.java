@@ -54,7 +54,7 @@ final class BlockedNodes {
         if (restMicros <= 0 && wasLate && isRemote && moment.live().get()) {
             restMicros = REST_MICROS;
             // after a failure the next late answer asks again
-            moment.operations()
+            moment.inspection()
                     .ifPresent(port ->
                             request.await(port.investigate(Investigator::slowLog), read -> log = read, failure -> {}));
         }

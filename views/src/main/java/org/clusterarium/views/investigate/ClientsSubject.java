@@ -56,7 +56,7 @@ public final class ClientsSubject implements Subject {
     }
 
     private void close(String who) {
-        moment.operations()
+        moment.inspection()
                 .ifPresent(port -> port.investigate(
                                 nodes -> nodes.close(nodes.clients(false).called(who)))
                         .whenComplete((done, failure) -> tell.accept(

@@ -91,7 +91,7 @@ public final class InvestigationViewModel {
 
     private void ask(boolean isWanted) {
         Optional<Deployment> asked = moment.deployment().get();
-        asked.flatMap(Deployment::operations).ifPresent(port -> {
+        asked.flatMap(Deployment::inspection).ifPresent(port -> {
             state.set(state.get().asking(isWanted));
             request.await(
                     port.investigate(question),

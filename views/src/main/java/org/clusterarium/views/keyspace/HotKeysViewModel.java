@@ -67,7 +67,7 @@ public final class HotKeysViewModel {
             return;
         }
         Optional<Deployment> asked = moment.deployment().get();
-        asked.flatMap(Deployment::operations)
+        asked.flatMap(Deployment::inspection)
                 .ifPresent(port -> port.investigate(Investigator::hotKeyWay)
                         .whenComplete((way, failure) -> windowThread.execute(() -> {
                             if (asked.equals(moment.deployment().get())) {
@@ -82,7 +82,7 @@ public final class HotKeysViewModel {
 
     /** Begins, because the user knows what it costs. */
     public void search(Method way) {
-        moment.operations().ifPresent(port -> {
+        moment.inspection().ifPresent(port -> {
             AtomicBoolean own = new AtomicBoolean();
             isStopped = own;
             HotKeySearch search = new HotKeySearch(way, Duration.ofSeconds(SECONDS), own::get);

@@ -57,7 +57,7 @@ public final class KeySpaceViewModel {
 
     /** Begins to read; what was read before stays until then. */
     public void read(KeyOrigin origin) {
-        moment.operations().ifPresent(port -> {
+        moment.inspection().ifPresent(port -> {
             cancel();
             Reading next = new Reading(origin);
             Optional<KeyReport> before = state.get()

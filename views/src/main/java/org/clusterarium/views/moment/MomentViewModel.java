@@ -19,6 +19,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -177,6 +178,11 @@ public final class MomentViewModel {
     /** The work that can be done on the deployment; empty without servers to work on. */
     public Optional<Operations> operations() {
         return deployment.get().flatMap(Deployment::operations);
+    }
+
+    /** Reads the servers of the deployment; empty if there are none. */
+    public Optional<Inspection> inspection() {
+        return deployment.get().flatMap(Deployment::inspection);
     }
 
     /** What the connection may do; without a deployment nothing can be changed. */

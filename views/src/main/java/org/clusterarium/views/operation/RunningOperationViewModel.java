@@ -109,7 +109,7 @@ public final class RunningOperationViewModel {
         repaired = done;
         keysLeft.set(List.of());
         if (done.isPresent()) {
-            moment.operations()
+            moment.inspection()
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
                                 if (done.equals(repaired)) {

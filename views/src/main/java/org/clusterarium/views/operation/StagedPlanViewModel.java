@@ -14,12 +14,12 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import org.clusterarium.model.check.SnapshotObservation;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -329,7 +329,7 @@ public final class StagedPlanViewModel {
     }
 
     private void edit(PlanEdit edit) {
-        Optional<Operations> port = moment.operations();
+        Optional<Inspection> port = moment.inspection();
         problem.set(Optional.empty());
         if (port.isEmpty()) {
             problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, Optional.empty())));
@@ -391,7 +391,7 @@ public final class StagedPlanViewModel {
         Optional<Plan> plan = staged.get()
                 .map(StagedPlan::plan)
                 .filter(shown -> !shown.moves().isEmpty());
-        Optional<Operations> port = moment.operations();
+        Optional<Inspection> port = moment.inspection();
         if (plan.isEmpty() || port.isEmpty()) {
             return;
         }
@@ -425,7 +425,7 @@ public final class StagedPlanViewModel {
                 && !outdated
                 && !hasChanged(
                         seen.picture().topology(),
-                        SnapshotObservation.merged(moment.snapshot().get()))
+                        ClusterObservation.mergedTopology(moment.snapshot().get()))
                 && seen.picture().facts().entrySet().stream()
                         .allMatch(node ->
                                 holdsAsMuch(node.getKey(), node.getValue().keys()));
@@ -452,7 +452,7 @@ public final class StagedPlanViewModel {
             compared = now;
             // a plan is made from what each node says of itself: the others may name the old owner of a slot that it
             // disclaims
-            ClusterTopology merged = SnapshotObservation.merged(snapshot);
+            ClusterTopology merged = ClusterObservation.mergedTopology(snapshot);
             staged.get().map(plan -> plan.seenWith(merged)).ifPresent(plan -> staged.set(Optional.of(plan)));
         }
     }

@@ -10,7 +10,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
@@ -72,12 +72,12 @@ public final class SentinelViewModel {
     }
 
     private void plan(Function<ClusterSurvey, Plan> planner) {
-        Optional<Operations> operations = moment.live().get() ? moment.operations() : Optional.empty();
-        if (operations.isEmpty()) {
+        Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
+        if (inspection.isEmpty()) {
             problem.set(Optional.of(texts.get("problem.past")));
             return;
         }
-        operations
+        inspection
                 .get()
                 .survey(Set.of())
                 .whenComplete((survey, failure) -> windowThread.execute(() -> {

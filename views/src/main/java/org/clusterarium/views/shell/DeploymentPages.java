@@ -89,7 +89,7 @@ final class DeploymentPages {
         }
         if (moment.clock().isPresent()) {
             kinds.add(Of.SIMULATIONS);
-        } else if (shown.flatMap(Deployment::operations).isPresent()) {
+        } else if (shown.flatMap(Deployment::inspection).isPresent()) {
             kinds.add(Of.SERVERS);
         }
         return ALL.stream().filter(page -> kinds.contains(page.of())).toList();
@@ -147,7 +147,7 @@ final class DeploymentPages {
                         (option, value, nodes, rewrite, problem) -> window.moment()
                                 .deployment()
                                 .get()
-                                .flatMap(Deployment::operations)
+                                .flatMap(Deployment::inspection)
                                 .ifPresent(port -> port.configure(option, value, nodes)
                                         .whenComplete((plan, failure) -> window.onWindowThread(() -> {
                                             problem.accept(failure == null ? "" : Failures.message(failure));

@@ -162,7 +162,7 @@ public final class WhatIfViewModel {
         restMicros = Math.max(0, restMicros - elapsedWallMicros);
         if (!asked) {
             asked = true;
-            moment.operations().ifPresent(port -> question.await(port.survey(Set.of()), this::learn));
+            moment.inspection().ifPresent(port -> question.await(port.survey(Set.of()), this::learn));
         }
         if (restMicros == 0 && moment.snapshot().get() != seen) {
             compute();

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.ClusterNode;
@@ -29,7 +29,7 @@ public record WizardSubject(
         ClusterSurvey survey,
         NodeNames names,
         ShardNumbering shards,
-        Operations operations,
+        Inspection inspection,
         Optional<Lab> lab,
         List<HostStatus> hosts) {
     public ClusterPicture picture() {
@@ -102,7 +102,7 @@ public record WizardSubject(
     }
 
     private NodeOption option(ClusterNode node) {
-        Optional<NodeFacts> facts = Optional.ofNullable(picture().facts().get(node.id()));
+        Optional<ServerState> facts = Optional.ofNullable(picture().facts().get(node.id()));
         NodeId leader = node.masterId().orElse(node.id());
         return new NodeOption(
                 node.id(),
@@ -117,8 +117,8 @@ public record WizardSubject(
                 node.isUsable());
     }
 
-    private OptionalLong lag(ClusterNode node, Optional<NodeFacts> facts) {
-        Optional<NodeFacts> ofMaster = node.masterId()
+    private OptionalLong lag(ClusterNode node, Optional<ServerState> facts) {
+        Optional<ServerState> ofMaster = node.masterId()
                 .flatMap(id -> Optional.ofNullable(picture().facts().get(id)));
         if (facts.isEmpty() || ofMaster.isEmpty()) {
             return OptionalLong.empty();

@@ -18,7 +18,7 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
@@ -126,18 +126,18 @@ public final class WizardViewModel {
     /** Looks at the cluster, the first time or again. */
     public void look() {
         WizardRequest current = request.get().orElse(null);
-        Operations operations = moment.operations().orElse(null);
-        if (current == null || operations == null) {
+        Inspection inspection = moment.inspection().orElse(null);
+        if (current == null || inspection == null) {
             return;
         }
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
         look.set(SurveyState.LOADING);
         looks.await(
-                operations.survey(wanted, awaited.begin()),
+                inspection.survey(wanted, awaited.begin()),
                 survey -> {
                     taken = wanted;
-                    show(current, survey, operations);
+                    show(current, survey, inspection);
                 },
                 trouble -> {
                     failure.set(reason(trouble));
@@ -145,13 +145,13 @@ public final class WizardViewModel {
                 });
     }
 
-    private void show(WizardRequest current, ClusterSurvey survey, Operations operations) {
+    private void show(WizardRequest current, ClusterSurvey survey, Inspection inspection) {
         look.set(SurveyState.READY);
         current.looked(new WizardSubject(
                 survey,
                 NodeNames.of(moment.snapshot().get()),
                 moment.shards(),
-                operations,
+                inspection,
                 moment.deployment().get().flatMap(Deployment::lab),
                 moment.snapshot().get().hosts()));
     }

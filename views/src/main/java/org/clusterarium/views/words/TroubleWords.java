@@ -12,6 +12,11 @@ public final class TroubleWords {
         this.texts = Messages.of(TroubleWords.class, "Troubles", language);
     }
 
+    /** The English text of {@link #whole}, for the command line and for exceptions. */
+    public static String inEnglish(Trouble trouble) {
+        return new TroubleWords(Locale.ENGLISH).whole(trouble);
+    }
+
     /** What happened, with the address. */
     public String what(Trouble trouble) {
         return texts.get("trouble." + trouble.kind().name(), trouble.node().hostAndPort());

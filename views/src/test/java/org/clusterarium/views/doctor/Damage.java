@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -36,7 +36,7 @@ final class Damage {
     static ClusterSurvey silentReplica() {
         ClusterSurvey whole = SampleOperations.survey(start());
         ClusterObservation seen = whole.observation();
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(seen.facts());
+        Map<NodeId, ServerState> facts = new TreeMap<>(seen.facts());
         facts.remove(SampleDeployment.HOST02_6382);
         return new ClusterSurvey(
                 whole.timeMicros(),

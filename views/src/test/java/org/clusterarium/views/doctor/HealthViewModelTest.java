@@ -16,7 +16,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -163,10 +163,10 @@ class HealthViewModelTest {
     void theSourceOfAMigrationInAnotherProcessIsLookedAtOften() {
         ClusterSurvey usual = withMinimalReplicas("0");
         ClusterObservation seen = usual.observation();
-        Map<NodeId, NodeFacts> facts = new TreeMap<>(seen.facts());
+        Map<NodeId, ServerState> facts = new TreeMap<>(seen.facts());
         facts.put(
                 SampleDeployment.HOST01_6381,
-                NodeFacts.of(
+                ServerState.of(
                         NodeInfo.parse("connected_slaves:1\r\nslave0:ip=10.0.0.9,port=65536,state=online\r\n"), false));
         port.showing(new ClusterSurvey(
                 usual.timeMicros(),

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -65,8 +65,8 @@ class StagedPlanViewModelTest {
     @Test
     void aClusterThatWasFilledSinceTheLastLookIsLookedAtAgain() {
         ClusterSurvey full = SampleOperations.survey(moment.snapshot().get());
-        Map<NodeId, NodeFacts> empty = new TreeMap<>(full.picture().facts());
-        empty.replaceAll((node, facts) -> NodeFacts.UNKNOWN);
+        Map<NodeId, ServerState> empty = new TreeMap<>(full.picture().facts());
+        empty.replaceAll((node, facts) -> ServerState.UNKNOWN);
         ClusterPicture before =
                 new ClusterPicture(full.picture().topology(), full.picture().hosts(), empty, SlotFigures.UNKNOWN);
         port.showing(

@@ -5,11 +5,14 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
-import org.clusterarium.app.engine.session.Connection;
-import org.clusterarium.app.engine.session.ConnectionFactory;
+import org.clusterarium.app.engine.operation.preflight.DamagedClusterException;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -20,6 +23,8 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.FindingWords;
+import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -129,10 +134,10 @@ public abstract class ServerCommand extends BaseCommand {
     @Option(names = "--connection", paramLabel = "NAME", description = "Use a connection that was saved in the window.")
     private @Nullable String saved;
 
-    private final List<Connection> connections = new ArrayList<>();
+    private final List<Session> open = new ArrayList<>();
 
     /** Connects read-only to one deployment. */
-    protected final Connection observe(List<String> seeds) throws IOException {
+    protected final Session observe(List<String> seeds) throws IOException {
         return connect(request(seeds), ConnectionMode.OBSERVE, "");
     }
 
@@ -141,37 +146,48 @@ public abstract class ServerCommand extends BaseCommand {
      *
      * @param confirmation typed name of the connection, empty for none
      */
-    protected final Connection connect(ConnectionRequest request, ConnectionMode mode, String confirmation)
+    protected final Session connect(ConnectionRequest request, ConnectionMode mode, String confirmation)
             throws IOException {
         GatewayLimits limits = mode == ConnectionMode.OPERATE ? GatewayLimits.OPERATION : GatewayLimits.REMOTE;
-        Connection connection = connect(request, new ConnectionFactory.Options(mode, limits, confirmation, true));
-        connection.requireOneCluster();
-        return connection;
+        Session session = connect(request, new Sessions.Options(mode, limits, confirmation, true));
+        session.requireOneCluster();
+        return session;
     }
 
     /** Connects to servers that may belong to several clusters. All connections end with the command. */
-    public final Connection connect(ConnectionRequest request, ConnectionFactory.Options options) throws IOException {
-        return keep(new ConnectionFactory(environment, console::complain, request).open(options));
+    public final Session connect(ConnectionRequest request, Sessions.Options options) throws IOException {
+        return keep(sessions(environment).open(request, options));
     }
 
-    protected final Connection keep(Connection connection) {
-        connections.add(connection);
-        return connection;
+    /** Opens sessions with these logins. Warnings go to the console. */
+    protected final Sessions sessions(Environment logins) {
+        return new Sessions(logins, console::complain, TroubleWords::inEnglish);
+    }
+
+    protected final Session keep(Session session) {
+        open.add(session);
+        return session;
     }
 
     @Override
     protected int fail(Throwable failure) {
         String why = Console.explain(failure);
-        for (Connection connection : connections) {
-            why = connection.withAddresses(why);
+        if (failure instanceof DamagedClusterException damaged
+                && !damaged.findings().isEmpty()) {
+            FindingWords words = FindingWords.ofAddresses(damaged.topology(), Locale.ENGLISH);
+            why += (why.endsWith(" ") ? "" : "; ")
+                    + String.join("; ", words.together(damaged.findings()).values());
+        }
+        for (Session session : open) {
+            why = session.withAddresses(why);
         }
         return console.failed(why);
     }
 
     @Override
     protected final void close() {
-        while (!connections.isEmpty()) {
-            connections.removeLast().gateway().close();
+        while (!open.isEmpty()) {
+            open.removeLast().close();
         }
     }
 

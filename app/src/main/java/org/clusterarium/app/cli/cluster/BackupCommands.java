@@ -12,8 +12,8 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.engine.operation.backup.NodeReaders;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ImportPlanner;
@@ -61,11 +61,11 @@ public final class BackupCommands {
 
         /** Makes the folder before the first step: a backup that cannot begin shall leave nothing to resume. */
         @Override
-        protected OperationContext prepare(Connection connection) throws IOException {
+        protected OperationContext prepare(Session session) throws IOException {
             Path folder = Path.of(words.getLast());
             try {
                 OwnerOnly.folder(folder);
-                return connection.context(folder);
+                return session.context(folder);
             } catch (IOException e) {
                 throw new IOException("The folder " + folder + " cannot be made: " + reason(e), e);
             }
@@ -108,9 +108,7 @@ public final class BackupCommands {
             BackupScan.Result found = BackupScan.of(Path.of(words.getFirst()));
             int databases = ImportPlanner.databases(cluster.survey().observation());
             RestorePlanner.RestoreFacts facts = NodeReaders.ask(
-                    cluster.connection().gateway().forPolling(),
-                    cluster.picture().topology(),
-                    found.content());
+                    cluster.session().gateway().forPolling(), cluster.picture().topology(), found.content());
             Plan plan = RestorePlanner.plan(cluster.picture(), facts, databases, skipModules);
             return cluster.with(
                     plan,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
 import org.clusterarium.app.cli.base.ServerCommand;
-import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.console.ReplyText;
 import org.clusterarium.model.console.TargetNodes;
@@ -76,10 +76,10 @@ public final class CallCommand extends ServerCommand {
     }
 
     /** Returns 1 if the mode does not permit the command, or a node did not carry it out. {@code --operate} is the consent to changes. */
-    private int send(Connection connection, NodeCommand command) {
-        NodeReply described = connection.ask(connection.addresses().getFirst(), "COMMAND", "INFO", command.name());
+    private int send(Session session, NodeCommand command) {
+        NodeReply described = session.ask(session.addresses().getFirst(), "COMMAND", "INFO", command.name());
         CommandTable table = CommandTable.parse(described, new NodeReply.Nil());
-        Verdict verdict = Verdict.of(connection.gateway().mode(), command, table.traits(command));
+        Verdict verdict = Verdict.of(session.gateway().mode(), command, table.traits(command));
         if (verdict == Verdict.UNKNOWN && !described.isOk()) {
             return console.failed("The server does not describe " + command.words() + ": " + described.complaint());
         } else if (!verdict.isPermitted()) {
@@ -87,15 +87,15 @@ public final class CallCommand extends ServerCommand {
             return console.failed(
                     new CommandWords(Locale.ENGLISH).refusal(verdict, command) + " Nothing was sent." + wayOut);
         }
-        boolean failed = !connection.troubles().isEmpty();
-        List<NodeId> owners = TargetNodes.of(command, table, connection.topology()).stream()
+        boolean failed = !session.troubles().isEmpty();
+        List<NodeId> owners = TargetNodes.of(command, table, session.topology()).stream()
                 .map(ClusterNode::id)
                 .toList();
         List<Document> replies = new ArrayList<>();
-        try (ClusterGateway typed = connection.gateway().typed(table::traits)) {
-            for (NodeObservation node : connection.answers()) {
+        try (ClusterGateway typed = session.gateway().typed(table::traits)) {
+            for (NodeObservation node : session.answers()) {
                 if (isWanted(node, owners)) {
-                    NodeReply reply = typed.ask(connection.gateway().routes().announced(node.address()), command);
+                    NodeReply reply = typed.ask(session.gateway().routes().announced(node.address()), command);
                     failed |= !reply.isOk();
                     if (console.json()) {
                         replies.add(new Document(
@@ -106,7 +106,7 @@ public final class CallCommand extends ServerCommand {
                 }
             }
         }
-        connection.troubles().forEach(trouble -> console.note(trouble.detail()));
+        session.troubles().forEach(trouble -> console.note(trouble.detail()));
         console.tell(() -> replies, () -> {});
         return failed ? 1 : 0;
     }

@@ -17,8 +17,8 @@ import org.clusterarium.app.cli.base.HealthReport;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.check.Finding;
@@ -69,20 +69,18 @@ public final class CheckCommand extends ServerCommand {
     @Override
     protected int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
-        Connection connection = connect(request, ConnectionMode.OBSERVE, "");
+        Session session = connect(request, ConnectionMode.OBSERVE, "");
         List<String> missing = List.of();
-        if (connection.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
-            StoredFactsReader.AbsentReplicas absent = connection
-                    .storedFacts(environment.knownServers())
-                    .absentReplicas(
-                            connection.addresses(), !connection.sentinels().isEmpty());
-            connection = absent.cutOff().isEmpty() ? connection : connection.with(absent.cutOff());
+        if (session.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
+            StoredFactsReader.AbsentReplicas absent = session.storedFacts(environment.knownServers())
+                    .absentReplicas(session.addresses(), !session.sentinels().isEmpty());
+            session = absent.cutOff().isEmpty() ? session : session.with(absent.cutOff());
             missing = absent.silent();
         }
-        SettledCheck check = SettledCheck.ofServers(connection);
+        SettledCheck check = SettledCheck.ofServers(session);
         HealthEvidence evidence = check.evidence()
                 .with(new StoredFacts(
-                        StoredFactsReader.openJournals(environment.journals(console::complain), connection.topology()),
+                        StoredFactsReader.openJournals(environment.journals(console::complain), session.topology()),
                         missing));
         return tell(check, evidence, environment.settings(request).allowance().with(accepted.kinds));
     }
@@ -94,12 +92,12 @@ public final class CheckCommand extends ServerCommand {
     }
 
     private int tell(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
-        Connection connection = check.connection();
-        NodeList nodes = new NodeList(connection);
+        Session session = check.session();
+        NodeList nodes = new NodeList(session);
         ClusterTopology topology = nodes.topology;
-        List<Trouble> troubles = new ArrayList<>(connection.troubles());
+        List<Trouble> troubles = new ArrayList<>(session.troubles());
         if (deep) {
-            ClusterSurvey counted = connection.survey(Set.of(Measure.KEYS));
+            ClusterSurvey counted = session.survey(Set.of(Measure.KEYS));
             evidence.deepened(counted);
             counted.holdings()
                     .silent()
@@ -107,27 +105,27 @@ public final class CheckCommand extends ServerCommand {
                     .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
         }
         FindingWords words =
-                FindingWords.ofAddresses(topology, connection.sentinels().addresses(), Locale.ENGLISH);
+                FindingWords.ofAddresses(topology, session.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                         HealthRules.findings(evidence),
                         troubles,
                         topology,
-                        connection.gateway().routes(),
+                        session.gateway().routes(),
                         allowance,
                         words)
                 .after(check.firstFindings());
         console.tell(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),
-                () -> report.print(console, () -> nodes.print(console), healthy(connection, topology)));
+                () -> report.print(console, () -> nodes.print(console), healthy(session, topology)));
         return report.exitCode();
     }
 
-    private static String healthy(Connection connection, ClusterTopology topology) {
+    private static String healthy(Session session, ClusterTopology topology) {
         if (!topology.has(Capability.SLOTS)) {
             // a master forgets a replica with its link
             return "All servers that were found answer, and all replicas are linked to their masters.";
         }
-        return (Membership.of(connection.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
+        return (Membership.of(session.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
                 + " slots covered.";
     }
 
@@ -173,14 +171,14 @@ public final class CheckCommand extends ServerCommand {
 
     /** The nodes with their slots and keys, in the words of redis-cli where it has them. */
     private static final class NodeList {
-        private final Connection connection;
+        private final Session session;
         private final ClusterTopology topology;
         private final Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
 
-        NodeList(Connection connection) {
-            this.connection = connection;
-            topology = connection.topology();
-            connection.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
+        NodeList(Session session) {
+            this.session = session;
+            topology = session.topology();
+            session.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
         }
 
         void print(Console console) {
@@ -226,13 +224,12 @@ public final class CheckCommand extends ServerCommand {
 
         /** A user who may not read INFO sees no figures. */
         private void printDenied(Console console) {
-            List<NodeAddress> silent = connection.answers().stream()
+            List<NodeAddress> silent = session.answers().stream()
                     .filter(answer -> answer.info().version().isEmpty())
                     .map(NodeObservation::address)
                     .toList();
             if (!silent.isEmpty()) {
-                String user = connection
-                        .secrets()
+                String user = session.secrets()
                         .secretFor(silent.get(0))
                         .flatMap(NodeSecret::user)
                         .orElse("default");

@@ -11,8 +11,8 @@ import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationListener;
 import org.clusterarium.app.engine.operation.run.OperationRun;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
@@ -52,7 +52,7 @@ public final class CreateCommand extends OperationCommand {
     }
 
     @Override
-    protected Connection open(ConnectionRequest request) throws IOException {
+    protected Session open(ConnectionRequest request) throws IOException {
         if (!dryRun) {
             clearFailedCreate(connect(request, options(true)));
             close();
@@ -61,13 +61,13 @@ public final class CreateCommand extends OperationCommand {
     }
 
     /** A cluster that was begun and not made must not be in the way of the next try. */
-    private void clearFailedCreate(Connection connection) throws IOException {
-        for (Path path : environment.journals(console::complain).unfinished(connection.topology())) {
+    private void clearFailedCreate(Session session) throws IOException {
+        for (Path path : environment.journals(console::complain).unfinished(session.topology())) {
             if (!JournalFile.isInUse(path)
                     && OperationRun.left(path).operation().plan().kind() == PlanKind.CREATE) {
                 try (OperationRun left = OperationRun.reopen(
-                        context(connection), path, RunnerOptions.DEFAULT, OperationPace.FULL, OperationListener.NONE)) {
-                    clear(connection, left);
+                        context(session), path, RunnerOptions.DEFAULT, OperationPace.FULL, OperationListener.NONE)) {
+                    clear(session, left);
                 }
             }
         }

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.AddNodePlanner;
@@ -79,15 +79,15 @@ public final class FixCommand extends OperationCommand.Throttled {
     }
 
     @Override
-    protected Connection open(ConnectionRequest request) throws IOException {
-        Connection connection = connect(request, true);
+    protected Session open(ConnectionRequest request) throws IOException {
+        Session session = connect(request, true);
         // a repair takes single nodes back that lost their nodes.conf
-        if (!connection.strangers().stream()
+        if (!session.strangers().stream()
                 .allMatch(stranger -> stranger.shape().has(Capability.BUS)
                         && stranger.view().nodes().size() == 1)) {
-            connection.requireOneCluster();
+            session.requireOneCluster();
         }
-        return connection;
+        return session;
     }
 
     private Set<FixOption> chosen() {
@@ -112,9 +112,9 @@ public final class FixCommand extends OperationCommand.Throttled {
             notes.add(words.reason(left)
                     + FixHints.of(left.what()).map(hint -> " (" + hint + ")").orElse(""));
         }
-        List<NodeObservation> strangers = cluster.connection().strangers();
+        List<NodeObservation> strangers = cluster.session().strangers();
         // the keys of a stranger can be compared only with masters that serve
-        if (!plan.plan().isEmpty() && cluster.connection().views().stream().anyMatch(NodeView::isLoneOwner)) {
+        if (!plan.plan().isEmpty() && cluster.session().views().stream().anyMatch(NodeView::isLoneOwner)) {
             notes.add(
                     "A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");
             strangers.forEach(stranger -> notes.add(stranger.address().hostAndPort()
@@ -129,8 +129,8 @@ public final class FixCommand extends OperationCommand.Throttled {
 
     /** Returns 1 if damage remains. */
     @Override
-    protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
-        int exit = super.perform(connection, planned);
+    protected int perform(Session session, PreviewedPlan planned) throws IOException {
+        int exit = super.perform(session, planned);
         if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
         }

@@ -70,7 +70,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
         OptionalInt chosen = database == null ? OptionalInt.empty() : OptionalInt.of(database);
         SortedMap<Integer, Long> filled;
         try {
-            filled = OutsideServer.databases(cluster.connection().gateway().forPolling(), source);
+            filled = OutsideServer.databases(cluster.session().gateway().forPolling(), source);
         } catch (RefusedException refused) {
             if (refused.reason().what() == PlanObstacle.SILENT) {
                 throw refused;
@@ -81,11 +81,11 @@ public final class ImportCommand extends OperationCommand.Throttled {
                     refused.reason());
         }
         chosen.ifPresent(number -> requireDatabase(cluster, source, number));
-        List<NodeAddress> masters = cluster.connection().answers().stream()
+        List<NodeAddress> masters = cluster.session().answers().stream()
                 .filter(answer -> answer.self().filter(ClusterNode::isMaster).isPresent())
                 .map(NodeObservation::address)
                 .toList();
-        KeyFormat.require(cluster.connection().gateway().forPolling(), source, masters);
+        KeyFormat.require(cluster.session().gateway().forPolling(), source, masters);
         SortedMap<Integer, Integer> databases = ImportPlanner.databases(
                 filled.keySet(),
                 chosen,
@@ -100,7 +100,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
 
     /** Servers that do not tell how many databases they have are trusted. */
     private static void requireDatabase(Surveyed cluster, NodeAddress source, int database) {
-        NodeReply told = cluster.connection().ask(source, "CONFIG", "GET", "databases");
+        NodeReply told = cluster.session().ask(source, "CONFIG", "GET", "databases");
         told.parameter().filter(number -> database >= number).ifPresent(number -> {
             throw new RefusedException(PlanObstacle.NO_SUCH_DATABASE, source.hostAndPort(), number - 1, database);
         });

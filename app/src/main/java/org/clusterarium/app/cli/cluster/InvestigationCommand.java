@@ -13,8 +13,8 @@ import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.TableReport;
 import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.investigate.ClientConnection;
@@ -30,6 +30,7 @@ import org.clusterarium.views.investigate.Report;
 import org.clusterarium.views.investigate.Reporter;
 import org.clusterarium.views.words.HotKeyWords;
 import org.clusterarium.views.words.InvestigationWords;
+import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +44,7 @@ public abstract class InvestigationCommand extends ServerCommand {
     @Mixin
     private final TableReport table = new TableReport();
 
-    final Connection connect(ConnectionMode mode, String confirmation) throws IOException {
+    final Session connect(ConnectionMode mode, String confirmation) throws IOException {
         ConnectionRequest request = request(seeds.all);
         table.validate(this);
         return connect(request, mode, confirmation);
@@ -52,19 +53,19 @@ public abstract class InvestigationCommand extends ServerCommand {
     /** Asks read-only, and prints the answers. */
     final int ask(Report.Arrangement arrangement, BiFunction<Reporter, Investigator, Report> question)
             throws IOException {
-        Connection connection = connect(ConnectionMode.OBSERVE, "");
-        return tell(connection, question.apply(new Reporter(Locale.ENGLISH), investigator(connection)), arrangement);
+        Session session = connect(ConnectionMode.OBSERVE, "");
+        return tell(session, question.apply(new Reporter(Locale.ENGLISH), investigator(session)), arrangement);
     }
 
-    final int tell(Connection connection, Report report, Report.Arrangement arrangement) {
-        List<String> missing = missing(connection, report.participation());
+    final int tell(Session session, Report report, Report.Arrangement arrangement) {
+        List<String> missing = missing(session, report.participation());
         int answered = report.participation().answered();
         if (answered == 0) {
             return console.failed(String.join(System.lineSeparator(), missing));
         }
         List<String> notes = new ArrayList<>(report.notes());
         notes.addAll(missing);
-        int all = connection.answers().size() + connection.troubles().size();
+        int all = session.answers().size() + session.troubles().size();
         Table rows = report.tables()
                 .getOrDefault(arrangement, report.tables().firstEntry().getValue());
         table.tell(
@@ -72,14 +73,15 @@ public abstract class InvestigationCommand extends ServerCommand {
         return missing.isEmpty() ? 0 : 1;
     }
 
-    private static Investigator investigator(Connection connection) {
+    private static Investigator investigator(Session session) {
         return new NodeInvestigator(
-                new NodeInvestigator.Access(connection.gateway(), connection.secrets()), connection.addresses());
+                new NodeInvestigator.Access(session.gateway(), session.secrets()), session.addresses());
     }
 
     /** Which nodes are not in the table, why, and the way out. */
-    private static List<String> missing(Connection connection, Participation nodes) {
-        List<String> missing = new ArrayList<>(connection.troubleTexts());
+    private static List<String> missing(Session session, Participation nodes) {
+        List<String> missing = new ArrayList<>(
+                session.troubles().stream().map(TroubleWords::inEnglish).toList());
         missing.addAll(new InvestigationWords(Locale.ENGLISH).missing(nodes));
         if (!nodes.crowded().isEmpty()) {
             missing.add("--all asks such nodes anyway.");
@@ -171,25 +173,25 @@ public abstract class InvestigationCommand extends ServerCommand {
             return kill(connect(ConnectionMode.OPERATE, confirmation.name), who);
         }
 
-        private int kill(Connection connection, String name) {
-            Investigator nodes = investigator(connection);
+        private int kill(Session session, String name) {
+            Investigator nodes = investigator(session);
             List<ClientConnection> found = nodes.clients(all).called(name);
-            missing(connection, nodes.participation()).forEach(console::complain);
+            missing(session, nodes.participation()).forEach(console::complain);
             if (found.isEmpty()) {
                 return console.failed("No client has the address or name " + name + ".");
             }
-            String connections = Counted.of(found.size(), "connection") + " of " + name;
+            String sessions = Counted.of(found.size(), "connection") + " of " + name;
             if (!console.json()) {
                 found.stream()
                         .limit(MAX_SHOWN)
                         .forEach(client -> console.println(client.address() + " " + client.text("name") + " on "
                                 + client.node().hostAndPort()));
             }
-            if (!yes && !console.isConfirmed("Close " + connections + "? Type yes: ")) {
+            if (!yes && !console.isConfirmed("Close " + sessions + "? Type yes: ")) {
                 return console.failed("No connection was closed. --yes closes them without asking.");
             }
             ClosedConnections result = nodes.close(found);
-            String done = "Closed " + result.closed() + " of " + connections + ".";
+            String done = "Closed " + result.closed() + " of " + sessions + ".";
             new TableReport()
                     .tell(console, new InvestigationWords.Summary(done, ""), new ClientList(found).each(), List.of());
 
@@ -261,8 +263,8 @@ public abstract class InvestigationCommand extends ServerCommand {
             if (seconds < 1 || seconds > MAX_SECONDS) {
                 throw bad("--seconds can be 1 to " + MAX_SECONDS + ".");
             }
-            Connection connection = connect(ConnectionMode.OPERATE, confirmation.name);
-            Investigator nodes = investigator(connection);
+            Session session = connect(ConnectionMode.OPERATE, confirmation.name);
+            Investigator nodes = investigator(session);
             HotKeys.Method way = clients ? HotKeys.Method.MONITOR : nodes.hotKeyWay();
             console.note(new HotKeyWords(Locale.ENGLISH).cost(way, seconds));
             if (!yes && !console.isConfirmed("Start? Type yes: ")) {
@@ -273,7 +275,7 @@ public abstract class InvestigationCommand extends ServerCommand {
                     new SafeStop(() -> isStopped.set(true), "Stopped. The servers will soon end the extra work.")) {
                 HotKeySearch search = new HotKeySearch(way, Duration.ofSeconds(seconds), isStopped::get);
                 Report report = new Reporter(Locale.ENGLISH).hotKeys(nodes, search);
-                return tell(connection, report, Report.Arrangement.BY_KEY);
+                return tell(session, report, Report.Arrangement.BY_KEY);
             }
         }
     }

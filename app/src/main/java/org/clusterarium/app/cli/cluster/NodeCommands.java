@@ -12,8 +12,8 @@ import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.operation.run.ConfigurationChange;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.EmptyNode;
@@ -95,7 +95,7 @@ public final class NodeCommands {
 
         private Plan add(Surveyed cluster, NodeAddress address, boolean asReplica) {
             cluster.topology().nodes().stream()
-                    .filter(node -> cluster.connection()
+                    .filter(node -> cluster.session()
                             .gateway()
                             .routes()
                             .reachable(node.address())
@@ -171,10 +171,10 @@ public final class NodeCommands {
         }
 
         @Override
-        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
-            int exit = super.perform(connection, planned);
+        protected int perform(Session session, PreviewedPlan planned) throws IOException {
+            int exit = super.perform(session, planned);
             if (exit == 0 && !dryRun) {
-                connection.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
+                session.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
             }
             return exit;
         }
@@ -326,9 +326,9 @@ public final class NodeCommands {
             Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
             String[] setting = words.getLast().split("=", 2);
             return cluster.with(ConfigurationChange.plan(
-                    cluster.connection().gateway().forPolling(),
+                    cluster.session().gateway().forPolling(),
                     cluster.picture(),
-                    cluster.connection().answers().stream()
+                    cluster.session().answers().stream()
                             .filter(answer -> isMeant.test(answer.id().orElseThrow()))
                             .toList(),
                     isMeant,

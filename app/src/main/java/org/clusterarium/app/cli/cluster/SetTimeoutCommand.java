@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.engine.operation.preflight.Rights;
-import org.clusterarium.app.engine.session.Connection;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
@@ -62,16 +62,16 @@ public final class SetTimeoutCommand extends ServerCommand {
             throw bad("The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);
         }
         long millis = Long.parseLong(typed);
-        Connection connection = connect(request(beforeLast(words)), ConnectionMode.OPERATE, confirmation.name);
+        Session session = connect(request(beforeLast(words)), ConnectionMode.OPERATE, confirmation.name);
 
-        List<NodeAddress> nodes = requireAll(connection);
+        List<NodeAddress> nodes = requireAll(session);
         Map<NodeAddress, String> before = new LinkedHashMap<>();
-        nodes.forEach(node -> before.put(node, timeoutOf(connection, node)));
+        nodes.forEach(node -> before.put(node, timeoutOf(session, node)));
         // a command that is stopped in the middle finishes first, which takes a moment
         try (SafeStop ignored = new SafeStop(() -> {}, INTERRUPTED)) {
-            change(connection, before, millis);
+            change(session, before, millis);
             List<NodeAddress> unsaved = nodes.stream()
-                    .filter(node -> !connection.ask(node, "CONFIG", "REWRITE").equals(OK))
+                    .filter(node -> !session.ask(node, "CONFIG", "REWRITE").equals(OK))
                     .toList();
             tell(millis, before, unsaved);
         }
@@ -79,40 +79,40 @@ public final class SetTimeoutCommand extends ServerCommand {
     }
 
     /** All nodes, each of which answers and lets this user do it. */
-    private static List<NodeAddress> requireAll(Connection connection) {
-        if (!connection.topology().has(Capability.BUS)) {
+    private static List<NodeAddress> requireAll(Session session) {
+        if (!session.topology().has(Capability.BUS)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER);
         }
-        if (!connection.troubles().isEmpty()) {
+        if (!session.troubles().isEmpty()) {
             throw new RefusedException(
                     PlanObstacle.NOT_ALL_ANSWER,
-                    connection.troubles().stream()
+                    session.troubles().stream()
                             .map(trouble -> trouble.node().hostAndPort())
                             .collect(Collectors.joining(", ")));
         }
-        List<NodeAddress> nodes = connection.addresses();
+        List<NodeAddress> nodes = session.addresses();
         Rights.require(
-                connection.gateway().forPolling(),
-                connection.secrets(),
+                session.gateway().forPolling(),
+                session.secrets(),
                 nodes,
                 List.of("config|get", "config|rewrite", "config|set"));
         return nodes;
     }
 
-    private static void change(Connection connection, Map<NodeAddress, String> before, long millis) {
+    private static void change(Session session, Map<NodeAddress, String> before, long millis) {
         Map<NodeAddress, String> changed = new LinkedHashMap<>();
         before.forEach((node, old) -> {
-            NodeReply reply = connection.ask(node, "CONFIG", "SET", NAME, Long.toString(millis));
+            NodeReply reply = session.ask(node, "CONFIG", "SET", NAME, Long.toString(millis));
             // a node that gave no answer may have done it
             changed.put(node, old);
             if (!reply.equals(OK)) {
-                throw takenBack(connection, node, reply, changed);
+                throw takenBack(session, node, reply, changed);
             }
         });
     }
 
-    private static String timeoutOf(Connection connection, NodeAddress node) {
-        NodeReply reply = connection.ask(node, "CONFIG", "GET", NAME);
+    private static String timeoutOf(Session session, NodeAddress node) {
+        NodeReply reply = session.ask(node, "CONFIG", "GET", NAME);
         if (reply instanceof NodeReply.Array pair && pair.items().size() == 2) {
             return pair.items().get(1).text().orElseThrow();
         }
@@ -120,10 +120,10 @@ public final class SetTimeoutCommand extends ServerCommand {
     }
 
     private static RefusedException takenBack(
-            Connection connection, NodeAddress node, NodeReply reply, Map<NodeAddress, String> changed) {
+            Session session, NodeAddress node, NodeReply reply, Map<NodeAddress, String> changed) {
         List<String> left = new ArrayList<>();
         changed.forEach((one, old) -> {
-            if (!connection.ask(one, "CONFIG", "SET", NAME, old).equals(OK)) {
+            if (!session.ask(one, "CONFIG", "SET", NAME, old).equals(OK)) {
                 left.add(one.hostAndPort());
             }
         });

@@ -17,8 +17,8 @@ import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.TableReport;
 import org.clusterarium.app.cli.base.Terminal;
 import org.clusterarium.app.engine.key.KeyWork;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.key.KeyContent;
@@ -43,9 +43,9 @@ public abstract class KeyCommand extends ServerCommand {
     final KeyWords words = new KeyWords(Locale.ENGLISH);
 
     final KeyService service(ConnectionRequest request, ConnectionMode mode, String confirmation) throws IOException {
-        Connection connection = connect(request, mode, confirmation);
-        ClusterTopology topology = connection.topology();
-        return new KeyWork(connection.gateway().onKeys(), () -> topology);
+        Session session = connect(request, mode, confirmation);
+        ClusterTopology topology = session.topology();
+        return new KeyWork(session.gateway().onKeys(), () -> topology);
     }
 
     @Override

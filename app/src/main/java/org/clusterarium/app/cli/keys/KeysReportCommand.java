@@ -21,8 +21,8 @@ import org.clusterarium.app.engine.keys.KeyReading;
 import org.clusterarium.app.engine.keys.ReportDocument;
 import org.clusterarium.app.engine.keys.ShardReaders;
 import org.clusterarium.app.engine.operation.backup.BackupFiles;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
@@ -167,12 +167,12 @@ public final class KeysReportCommand extends ServerCommand {
     }
 
     private void readServers(ConnectionRequest request) throws IOException {
-        Connection connection = connect(request, ConnectionMode.OBSERVE, "");
-        ClusterPicture picture = connection.survey(Set.of()).picture();
+        Session session = connect(request, ConnectionMode.OBSERVE, "");
+        ClusterPicture picture = session.survey(Set.of()).picture();
         origin = Optional.of(picture).filter(cluster -> cluster.topology().has(Capability.SLOTS));
 
         Set<NodeId> named = new HashSet<>();
-        request.seeds().forEach(seed -> named.add(connection.node(seed.hostAndPort(), picture.topology())));
+        request.seeds().forEach(seed -> named.add(session.node(seed.hostAndPort(), picture.topology())));
         ShardReaders shards = ShardReaders.of(picture, named);
         List<String> unread = shards.unread().stream()
                 .map(master -> master.address().hostAndPort())
@@ -191,7 +191,7 @@ public final class KeysReportCommand extends ServerCommand {
             console.note("Reading " + address.hostAndPort() + ", a "
                     + (server.isMaster() ? "master" : "replica") + ". It forks once, and sends the data of "
                     + quantities.bytes(memory) + " of memory.");
-            reading.read(address.hostAndPort(), sink -> connection.gateway().downloadOnRequest(address, sink));
+            reading.read(address.hostAndPort(), sink -> session.gateway().downloadOnRequest(address, sink));
         }
     }
 

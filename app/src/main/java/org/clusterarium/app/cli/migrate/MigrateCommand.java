@@ -236,7 +236,7 @@ final class MigrateCommand extends ServerCommand {
             throws IOException {
         Migrations.End end = new Migrations.End(logins.settings(request), master, confirmation);
         try {
-            return MigrationSide.of(keep(MigrationSide.open(logins, console::complain, request, end)), end);
+            return MigrationSide.of(keep(MigrationSide.open(sessions(logins), request, end)), end);
         } catch (UnusableSideException unnamed) {
             throw new IllegalArgumentException(
                     "The Sentinels of " + word + " watch " + String.join(", ", unnamed.masters())

@@ -19,10 +19,10 @@ import org.clusterarium.app.engine.operation.preflight.Rights;
 import org.clusterarium.app.engine.operation.run.CreateRollback;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationRun;
-import org.clusterarium.app.engine.session.Connection;
-import org.clusterarium.app.engine.session.ConnectionFactory;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -45,6 +45,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.words.PlanWords;
+import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -133,10 +134,10 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Connects to the deployment for which the plan is made. */
-    protected Connection open(ConnectionRequest request) throws IOException {
-        Connection connection = connect(request, true);
-        connection.requireOneCluster();
-        return connection;
+    protected Session open(ConnectionRequest request) throws IOException {
+        Session session = connect(request, true);
+        session.requireOneCluster();
+        return session;
     }
 
     /** Whether only a healthy cluster will do. */
@@ -179,46 +180,44 @@ public abstract class OperationCommand extends ServerCommand {
         } else if (openSlots < 1) {
             throw bad("--pipeline needs at least one slot.");
         }
-        Connection connection = open(request);
-        if (connection.views().isEmpty()) {
+        Session session = open(request);
+        if (session.views().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
         }
-        requireNothingLeft(connection.topology());
+        requireNothingLeft(session.topology());
         // not all nodes know of a recent change at once, so a refusal counts only if it lasts
-        long deadline = System.nanoTime() + Connection.SETTLING_NANOS;
-        PreviewedPlan planned = tryToPlan(connection, deadline);
+        long deadline = System.nanoTime() + Session.SETTLING_NANOS;
+        PreviewedPlan planned = tryToPlan(session, deadline);
         while (planned == null) {
-            LockSupport.parkNanos(Connection.POLL_NANOS);
-            connection = connection.again();
-            planned = tryToPlan(connection, deadline);
+            LockSupport.parkNanos(Session.POLL_NANOS);
+            session = session.again();
+            planned = tryToPlan(session, deadline);
         }
-        if (movesSlots() && connection.topology().has(Capability.SLOTS)) {
-            complainOfDead(connection.topology());
+        if (movesSlots() && session.topology().has(Capability.SLOTS)) {
+            complainOfDead(session.topology());
         }
         return perform(
-                connection,
-                dryRun || !yes
-                        ? planned.measured(context(connection), console)
-                        : planned.withPaceRisk(context(connection)));
+                session,
+                dryRun || !yes ? planned.measured(context(session), console) : planned.withPaceRisk(context(session)));
     }
 
     /** @param needsServers false if it is enough that Sentinels answer */
-    protected final Connection connect(ConnectionRequest request, boolean needsServers) throws IOException {
-        Connection connection = connect(request, options(needsServers));
-        connection.troubleTexts().forEach(console::complain);
-        return connection;
+    protected final Session connect(ConnectionRequest request, boolean needsServers) throws IOException {
+        Session session = connect(request, options(needsServers));
+        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::complain);
+        return session;
     }
 
-    protected final ConnectionFactory.Options options(boolean needsServers) {
+    protected final Sessions.Options options(boolean needsServers) {
         GatewayLimits limits = dryRun
                 ? GatewayLimits.REMOTE
                 : GatewayLimits.OPERATION.withCommandTimeout(Duration.ofMillis(timeoutMillis));
-        return new ConnectionFactory.Options(
+        return new Sessions.Options(
                 dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, limits, confirmation.name, needsServers);
     }
 
-    protected final OperationContext context(Connection connection) {
-        return connection.context(environment.backups());
+    protected final OperationContext context(Session session) {
+        return session.context(environment.backups());
     }
 
     private void requireNothingLeft(ClusterTopology now) throws IOException {
@@ -240,14 +239,14 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Null if the nodes may still learn what they lack. */
-    private @Nullable PreviewedPlan tryToPlan(Connection connection, long deadlineNanos) throws IOException {
-        List<NodeView> views = connection.views();
+    private @Nullable PreviewedPlan tryToPlan(Session session, long deadlineNanos) throws IOException {
+        List<NodeView> views = session.views();
         try {
             if (movesSlots() && MergedView.of(views).has(Capability.SLOTS)) {
                 Preflight.requireWhole(views);
             }
-            PreviewedPlan planned = plan(new Surveyed(connection, connection.survey(measures())))
-                    .at(pace());
+            PreviewedPlan planned =
+                    plan(new Surveyed(session, session.survey(measures()))).at(pace());
             if (planned.plan().kind() != PlanKind.CREATE) {
                 Preflight.require(planned.plan(), views);
             }
@@ -263,17 +262,17 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Saves and prints the plan, and runs it unless this is a dry run. Returns the exit code. */
-    protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
+    protected int perform(Session session, PreviewedPlan planned) throws IOException {
         if (planFile.isPresent()) {
             PlanStore.save(planned.plan(), planFile.get());
         }
         if (dryRun || planned.plan().isEmpty()) {
             PlanReport.print(console, planned);
-            return planned.plan().isEmpty() || mayBegin(connection, planned) ? 0 : 1;
+            return planned.plan().isEmpty() || mayBegin(session, planned) ? 0 : 1;
         }
         // after Ctrl-C, the user wants to know whether the plan had begun
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
-            ClusterGateway gateway = context(connection).gateway();
+            ClusterGateway gateway = context(session).gateway();
             if (yes && !stopWrites) {
                 planned.requireNo(Harm.STOP_WRITES, gateway);
             }
@@ -284,7 +283,7 @@ public abstract class OperationCommand extends ServerCommand {
                 planned.requireNo(Harm.EVICT, gateway);
             }
             if (!yes) {
-                Rights.require(context(connection), planned.plan(), planned.topology());
+                Rights.require(context(session), planned.plan(), planned.topology());
             }
             if (!console.json()) {
                 PlanReport.print(console, planned);
@@ -292,7 +291,7 @@ public abstract class OperationCommand extends ServerCommand {
             if (!yes && !isConfirmed()) {
                 return console.failed("nothing was changed; --yes begins without asking.");
             }
-            return execute(connection, planned, untilBegun);
+            return execute(session, planned, untilBegun);
         }
     }
 
@@ -301,14 +300,14 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Called when the user has agreed. */
-    protected OperationContext prepare(Connection connection) throws IOException {
-        return context(connection);
+    protected OperationContext prepare(Session session) throws IOException {
+        return context(session);
     }
 
     /** Tells what would keep the plan from its beginning; false if it cannot be carried out. A plan may be for another user than this one. */
-    private boolean mayBegin(Connection connection, PreviewedPlan planned) {
+    private boolean mayBegin(Session session, PreviewedPlan planned) {
         try {
-            Rights.require(context(connection), planned.plan(), planned.topology());
+            Rights.require(context(session), planned.plan(), planned.topology());
             return true;
         } catch (RefusedException refused) {
             console.complain("it could not begin now: " + refused.getMessage());
@@ -316,8 +315,8 @@ public abstract class OperationCommand extends ServerCommand {
         }
     }
 
-    private int execute(Connection connection, PreviewedPlan planned, SafeStop untilBegun) throws IOException {
-        OperationContext context = prepare(connection);
+    private int execute(Session session, PreviewedPlan planned, SafeStop untilBegun) throws IOException {
+        OperationContext context = prepare(session);
         Plan plan = planned.plan();
         ClusterTopology now = planned.topology();
         RunnerOptions options = RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.HARM);
@@ -329,10 +328,10 @@ public abstract class OperationCommand extends ServerCommand {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
                 run.slowerWay().map(words::risk).ifPresent(console::complain);
             }
-            return report.follow(connection, run, () -> {
+            return report.follow(session, run, () -> {
                 OperationState end = run.run(now);
                 boolean isUnmade = plan.kind() == PlanKind.CREATE && end.phase() == OperationPhase.FAILED;
-                return isUnmade ? clear(connection, run) : OperationReport.settled(run, end);
+                return isUnmade ? clear(session, run) : OperationReport.settled(run, end);
             });
         } catch (RefusedException refused) {
             String wayOut = switch (refused.reason().what()) {
@@ -349,8 +348,8 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Empties the nodes of a cluster that could not be created. */
-    protected final OperationState clear(Connection connection, OperationRun create) throws IOException {
-        if (new CreateRollback(context(connection), create.state().operation().plan()).reset()) {
+    protected final OperationState clear(Session session, OperationRun create) throws IOException {
+        if (new CreateRollback(context(session), create.state().operation().plan()).reset()) {
             create.cancel();
         }
         return create.state();
@@ -372,7 +371,7 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** What planners get: the deployment as it is now. */
-    public record Surveyed(Connection connection, ClusterSurvey survey) {
+    public record Surveyed(Session session, ClusterSurvey survey) {
         public ClusterPicture picture() {
             return survey.picture();
         }
@@ -383,17 +382,15 @@ public abstract class OperationCommand extends ServerCommand {
 
         /** The node that the user names by id or address. */
         public NodeId node(String text) {
-            return connection.node(text, topology());
+            return session.node(text, topology());
         }
 
         /** Asks servers that are not members yet. */
         public JoinCandidates candidates() {
             return new JoinCandidates(
-                    connection.gateway().forPolling(),
-                    connection.gateway().routes(),
-                    way -> connection
-                            .gateway()
-                            .routes(connection.gateway().routes().with(List.of(way))));
+                    session.gateway().forPolling(),
+                    session.gateway().routes(),
+                    way -> session.gateway().routes(session.gateway().routes().with(List.of(way))));
         }
 
         public PreviewedPlan with(Plan plan) {

@@ -14,8 +14,8 @@ import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.engine.operation.run.OperationListener;
 import org.clusterarium.app.engine.operation.run.OperationRun;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Finding;
@@ -82,7 +82,7 @@ final class OperationReport implements OperationListener {
     }
 
     /** Does the work until it ends, or until Ctrl-C stops it at a safe point. Returns the exit code. */
-    int follow(Connection connection, OperationRun run, Work work) throws IOException {
+    int follow(Session session, OperationRun run, Work work) throws IOException {
         synchronized (this) {
             served = run;
         }
@@ -90,7 +90,7 @@ final class OperationReport implements OperationListener {
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
             exit = end(work.run(), run.journal());
         }
-        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && complainOfKeysLeft(connection)
+        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && complainOfKeysLeft(session)
                 ? 1
                 : exit;
     }
@@ -292,21 +292,21 @@ final class OperationReport implements OperationListener {
     }
 
     /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
-    private boolean complainOfKeysLeft(Connection connection) {
-        ClusterSurvey now = connection.again().survey(Set.of(Measure.KEYS));
+    private boolean complainOfKeysLeft(Session session) {
+        ClusterSurvey now = session.again().survey(Set.of(Measure.KEYS));
         List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
-        left.forEach(finding -> console.complain(words.what(finding) + examples(finding, connection) + "."
+        left.forEach(finding -> console.complain(words.what(finding) + examples(finding, session) + "."
                 + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));
         return !left.isEmpty();
     }
 
     /** To decide about them, the user wants to look at some. */
-    private static String examples(Finding finding, Connection connection) {
+    private static String examples(Finding finding, Session session) {
         if (!(finding instanceof SlotFinding.StrayKeys stray)) {
             return "";
         }
-        NodeAddress address = connection.answers().stream()
+        NodeAddress address = session.answers().stream()
                 .filter(answer -> answer.id().equals(Optional.of(stray.node())))
                 .findFirst()
                 .orElseThrow()
@@ -314,7 +314,7 @@ final class OperationReport implements OperationListener {
         List<String> names = stray.slots().stream()
                 .limit(MAX_EXAMPLES)
                 .mapToObj(slot -> new SlotPlace(slot, 0).list(MAX_EXAMPLES))
-                .flatMap(list -> connection.gateway().forPolling().ask(address, list).texts().stream())
+                .flatMap(list -> session.gateway().forPolling().ask(address, list).texts().stream())
                 .limit(MAX_EXAMPLES)
                 .map(KeyName::of)
                 .toList();

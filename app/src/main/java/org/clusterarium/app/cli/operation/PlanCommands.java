@@ -10,8 +10,8 @@ import java.util.Set;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.SourceLogin;
 import org.clusterarium.app.engine.operation.preflight.Preflight;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.plan.Plan;
@@ -54,12 +54,12 @@ public final class PlanCommands {
                 new PlanReport(console, saved, ClusterTopology.EMPTY).steps();
                 return 0;
             }
-            Connection connection = connect(request.get(), ConnectionMode.OBSERVE, "");
-            Preflight.require(saved, connection.views());
+            Session session = connect(request.get(), ConnectionMode.OBSERVE, "");
+            Preflight.require(saved, session.views());
             PlanReport.print(
                     console,
-                    PreviewedPlan.ofSaved(saved, connection.survey(Set.of()))
-                            .measured(connection.context(environment.backups()), console));
+                    PreviewedPlan.ofSaved(saved, session.survey(Set.of()))
+                            .measured(session.context(environment.backups()), console));
             return 0;
         }
 
@@ -104,9 +104,9 @@ public final class PlanCommands {
         }
 
         @Override
-        protected int perform(Connection connection, PreviewedPlan planned) throws IOException {
-            environment.logInAtSource(connection, servers(), planned.plan());
-            return super.perform(connection, planned);
+        protected int perform(Session session, PreviewedPlan planned) throws IOException {
+            environment.logInAtSource(session, servers(), planned.plan());
+            return super.perform(session, planned);
         }
 
         /** Nodes of a cluster to be are compared with nothing else than themselves. */
@@ -114,7 +114,7 @@ public final class PlanCommands {
             if (plan.kind() == PlanKind.CREATE) {
                 for (PlannedNode node : plan.nodes()) {
                     NodeId id = cluster.candidates()
-                            .ask(cluster.connection().gateway().routes().reachable(node.address()), NodeAddress::host)
+                            .ask(cluster.session().gateway().routes().reachable(node.address()), NodeAddress::host)
                             .id();
                     if (!id.equals(node.id())) {
                         throw new RefusedException(

@@ -15,9 +15,9 @@ import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.OperationRun;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -30,6 +30,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.words.PlanWords;
+import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -81,11 +82,10 @@ public final class ResumeCommand extends ServerCommand {
         boolean rollsBack = routes != null && routes.rollBack;
         boolean leaves = routes != null && routes.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.at(Optional.empty(), this));
-        Connection connection =
-                connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
-        connection.troubleTexts().forEach(console::complain);
+        Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
+        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::complain);
         OperationJournals journals = environment.journals(console::complain);
-        List<NodeView> views = connection.views();
+        List<NodeView> views = session.views();
         ClusterTopology now = MergedView.of(views);
         List<Path> open = journals.unfinished(now);
         RecoveryReport recoveries = new RecoveryReport(console, now);
@@ -95,7 +95,7 @@ public final class ResumeCommand extends ServerCommand {
         }
         Path path = open.get(0);
         // a Sentinel may have to be logged in at differently
-        connection.sentinels();
+        session.sentinels();
         if (dryRun && !rollsBack) {
             return recoveries.tell(
                     RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
@@ -107,12 +107,12 @@ public final class ResumeCommand extends ServerCommand {
             return recovery.wayBack().isEmpty() ? 0 : 1;
         }
         environment.logInAtSource(
-                connection, request, OperationRun.left(path).operation().plan());
+                session, request, OperationRun.left(path).operation().plan());
         RunnerOptions usual = RunnerOptions.DEFAULT;
         RunnerOptions options = usual.withMove(usual.move().withReplace(replace));
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
         try (OperationRun run =
-                OperationRun.reopen(connection.context(environment.backups()), path, options, pace.pace, report)) {
+                OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
                 run.setPace(pace.pace);
             }
@@ -120,8 +120,8 @@ public final class ResumeCommand extends ServerCommand {
                 return leave(run, run.settle(views));
             }
             return orLeave(() -> rollsBack
-                    ? rollBack(connection, run, run.settle(views))
-                    : report.follow(connection, run, () -> OperationReport.settled(run, run.resume(views))));
+                    ? rollBack(session, run, run.settle(views))
+                    : report.follow(session, run, () -> OperationReport.settled(run, run.resume(views))));
         }
     }
 
@@ -146,7 +146,7 @@ public final class ResumeCommand extends ServerCommand {
         return new RecoveryReport(console, MergedView.of(views)).left(run.leave(views), run.journal());
     }
 
-    private int rollBack(Connection connection, OperationRun run, List<NodeView> views) throws IOException {
+    private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {
         ClusterTopology now = MergedView.of(views);
         Recovery recovery = run.recovery(views);
         complainOfLasting(recovery, now);
@@ -155,9 +155,9 @@ public final class ResumeCommand extends ServerCommand {
         }
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
         try (OperationRun back = run.wayBack(environment.journals(console::complain), recovery, now, report)) {
-            int end = report.follow(connection, back, () -> back.run(now));
+            int end = report.follow(session, back, () -> back.run(now));
             if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
-                new ServerVersions(connection.again().answers()).afterRollBack().forEach(console::println);
+                new ServerVersions(session.again().answers()).afterRollBack().forEach(console::println);
             }
             return end;
         }

@@ -10,9 +10,9 @@ import org.clusterarium.app.cli.base.HealthReport;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader;
-import org.clusterarium.app.engine.session.Connection;
-import org.clusterarium.app.engine.session.ConnectionFactory;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -54,21 +54,21 @@ public final class SentinelCheckCommand extends ServerCommand {
         ConnectionRequest request = request(seeds.all);
         SettledCheck check = SettledCheck.ofSentinels(
                 connect(this, request, files ? ConnectionMode.OPERATE : ConnectionMode.OBSERVE, confirmation.name));
-        Connection connection = check.connection();
+        Session session = check.session();
         HealthEvidence evidence = check.evidence();
         if (files) {
-            evidence.withUnwritableFiles(unwritable(connection, check.sentinels()));
+            evidence.withUnwritableFiles(unwritable(session, check.sentinels()));
         }
         SentinelStatus status = new SentinelStatus(check.sentinels(), console);
-        ClusterTopology servers = connection.views().isEmpty() ? ClusterTopology.EMPTY : connection.topology();
+        ClusterTopology servers = session.views().isEmpty() ? ClusterTopology.EMPTY : session.topology();
         evidence.with(new StoredFacts(
                 StoredFactsReader.openJournals(environment.journals(console::complain), servers), List.of()));
         FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),
-                connection.troubles(),
+                session.troubles(),
                 servers,
-                connection.gateway().routes(),
+                session.gateway().routes(),
                 environment.settings(request).allowance().with(accepted.kinds),
                 words);
         console.tell(
@@ -84,25 +84,24 @@ public final class SentinelCheckCommand extends ServerCommand {
     }
 
     /** A Sentinel must answer, but no server needs to. */
-    private static Connection connect(
+    private static Session connect(
             ServerCommand command, ConnectionRequest request, ConnectionMode mode, String confirmation)
             throws IOException {
-        Connection connection = command.connect(
-                request, new ConnectionFactory.Options(mode, GatewayLimits.REMOTE, confirmation, false));
-        if (connection.watching().ofSeeds().isEmpty() && connection.sentinels().isEmpty()) {
+        Session session =
+                command.connect(request, new Sessions.Options(mode, GatewayLimits.REMOTE, confirmation, false));
+        if (session.watching().ofSeeds().isEmpty() && session.sentinels().isEmpty()) {
             throw new IOException(
                     "No Sentinel was found, neither at the given address nor among the clients of the servers.");
         }
-        return connection;
+        return session;
     }
 
     /** Lets each Sentinel write its file, and returns the errors. */
-    private static Map<NodeId, String> unwritable(Connection connection, SentinelReports reports) {
+    private static Map<NodeId, String> unwritable(Session session, SentinelReports reports) {
         Map<NodeId, String> errors = new LinkedHashMap<>();
         for (SentinelReport sentinel : reports.all()) {
             if (sentinel.answers()) {
-                NodeReply reply =
-                        connection.gateway().ask(sentinel.address(), NodeCommand.of("SENTINEL", "FLUSHCONFIG"));
+                NodeReply reply = session.gateway().ask(sentinel.address(), NodeCommand.of("SENTINEL", "FLUSHCONFIG"));
                 if (reply instanceof NodeReply.Error refused) {
                     errors.put(sentinel.key(), refused.message());
                 }
@@ -121,9 +120,9 @@ public final class SentinelCheckCommand extends ServerCommand {
 
         @Override
         protected int run() throws IOException {
-            Connection connection = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
+            Session session = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
             SentinelStatus status =
-                    new SentinelStatus(SettledCheck.once(connection).sentinels(), console);
+                    new SentinelStatus(SettledCheck.once(session).sentinels(), console);
             console.tell(() -> status.document(null), status::print);
             return 0;
         }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.Plan;
@@ -47,11 +47,11 @@ public abstract class SentinelCommand extends OperationCommand {
     }
 
     @Override
-    protected Connection open(ConnectionRequest request) throws IOException {
-        Connection connection = connect(request, false);
-        connection.watching().ofSeeds();
-        connection.requireOneCluster();
-        return connection;
+    protected Session open(ConnectionRequest request) throws IOException {
+        Session session = connect(request, false);
+        session.watching().ofSeeds();
+        session.requireOneCluster();
+        return session;
     }
 
     @Override
@@ -196,15 +196,15 @@ public abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        protected Connection open(ConnectionRequest request) throws IOException {
-            Connection connection = super.open(request);
+        protected Session open(ConnectionRequest request) throws IOException {
+            Session session = super.open(request);
             // Sentinels that watch nothing know no server
-            Connection atMaster = connection.views().isEmpty() ? connection.at(server()) : connection;
+            Session atMaster = session.views().isEmpty() ? session.at(server()) : session;
             if (atMaster.views().isEmpty()) {
                 throw new RefusedException(
                         PlanObstacle.SILENT,
                         server().hostAndPort(),
-                        connection.ask(server(), "PING").complaint());
+                        session.ask(server(), "PING").complaint());
             }
             return atMaster;
         }
@@ -214,13 +214,13 @@ public abstract class SentinelCommand extends OperationCommand {
             return SentinelPlanner.monitor(
                     cluster.picture(),
                     rest().get(0),
-                    livingMaster(cluster.connection(), server()),
+                    livingMaster(cluster.session(), server()),
                     Integer.parseInt(rest().get(2)));
         }
 
         /** Sentinels would take any address. */
-        private static NodeAddress livingMaster(Connection connection, NodeAddress server) {
-            NodeReply role = connection.ask(server, "INFO", "replication");
+        private static NodeAddress livingMaster(Session session, NodeAddress server) {
+            NodeReply role = session.ask(server, "INFO", "replication");
             if (role instanceof NodeReply.Unreachable silent) {
                 throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
             }

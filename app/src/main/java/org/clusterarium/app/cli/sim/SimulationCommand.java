@@ -17,8 +17,8 @@ import org.clusterarium.app.cli.lab.LabArguments;
 import org.clusterarium.app.engine.monitor.lab.RunCopy;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.engine.session.Connection;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.StoryEntry;
@@ -101,20 +101,20 @@ public abstract class SimulationCommand extends ServerCommand {
         return ScenarioText.read(Files.readString(file));
     }
 
-    private static Scenario copy(Connection connection) {
+    private static Scenario copy(Session session) {
         DeploymentSnapshot seen = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
-                        DeploymentSnapshot.EMPTY, connection.answers(), Surroundings.REMOTE, WallClock.micros()),
-                connection.sentinels());
-        return TwinMaker.of(seen, connection.survey(Set.of()).observation().configuration(), roundTrips(connection));
+                        DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
+                session.sentinels());
+        return TwinMaker.of(seen, session.survey(Set.of()).observation().configuration(), roundTrips(session));
     }
 
-    private static LongStream roundTrips(Connection connection) {
+    private static LongStream roundTrips(Session session) {
         LongStream.Builder micros = LongStream.builder();
-        for (NodeObservation node : connection.answers()) {
+        for (NodeObservation node : session.answers()) {
             for (int i = 0; i < PINGS; i++) {
                 long start = System.nanoTime();
-                connection.ask(node.address(), "PING");
+                session.ask(node.address(), "PING");
                 micros.add((System.nanoTime() - start) / 1_000);
             }
         }

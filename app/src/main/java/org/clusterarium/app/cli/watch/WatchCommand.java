@@ -27,11 +27,11 @@ import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.history.CollectorHistory;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -266,7 +266,7 @@ public final class WatchCommand extends ServerCommand {
                 NodeSecret.given(request.sentinels().user(), secrets.of(name, SecretsFile.SENTINELS));
         Optional<char[]> ssh =
                 secrets.of(name, SecretsFile.SSH).filter(given -> settings.ssh().enabled());
-        RemoteSession session = Connector.open(
+        RemoteSession session = Sessions.watch(
                 settings,
                 servers.isPresent() ? node -> servers : environment.secrets(request, settings),
                 sentinels.isPresent() ? sentinels : environment.sentinelSecret(request),

@@ -61,7 +61,7 @@ final class LettuceTransport implements Transport {
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
                 .socketAddressResolver(new RouteResolver(ways))
-                .nettyCustomizer(WireCommand.customizer())
+                .nettyCustomizer(ReplyGuard.CUSTOMIZER)
                 .build();
         this.client = RedisClient.create(resources);
         client.setOptions(clientOptions(options));
@@ -118,7 +118,7 @@ final class LettuceTransport implements Transport {
             StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands) {
         List<AsyncCommand<byte[], byte[], NodeReply>> batch = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {
-            batch.add(new AsyncCommand<>(new WireCommand(command)));
+            batch.add(new AsyncCommand<>(ReplyOutput.toLettuce(command)));
         }
         connection.dispatch(batch);
         List<CompletableFuture<NodeReply>> replies = new ArrayList<>(batch.size());
@@ -284,7 +284,8 @@ final class LettuceTransport implements Transport {
 
         @Override
         public long getTimeout(RedisCommand<?, ?, ?> command) {
-            return limits.commandTimeout().toMillis() + WireCommand.ownMillis(command);
+            return limits.commandTimeout().toMillis()
+                    + ReplyOutput.original(command).map(DirectSocket::ownMillis).orElse(0L);
         }
     }
 }

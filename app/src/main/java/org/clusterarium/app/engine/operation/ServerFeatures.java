@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
-import org.clusterarium.model.check.NodeFacts;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -115,7 +115,7 @@ public record ServerFeatures(
                 keys.values().stream().mapToLong(Long::longValue).sum(),
                 replies.get(3).parameter().orElse(Long.MAX_VALUE),
                 WriteCheck.refusals(
-                        NodeFacts.of(NodeInfo.of(info), false),
+                        ServerState.of(NodeInfo.of(info), false),
                         ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
     }
 

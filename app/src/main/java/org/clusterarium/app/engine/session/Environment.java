@@ -128,11 +128,10 @@ public record Environment(
     }
 
     /** Logs in at the server from which a plan imports keys, if the user gave a login for it. */
-    public void logInAtSource(Connection connection, ConnectionRequest request, Plan plan) throws IOException {
+    public void logInAtSource(Session session, ConnectionRequest request, Plan plan) throws IOException {
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.ImportKeys keys) {
-                otherSecret(request)
-                        .ifPresent(secret -> connection.gateway().logIn(keys.source(), Optional.of(secret)));
+                otherSecret(request).ifPresent(secret -> session.gateway().logIn(keys.source(), Optional.of(secret)));
                 return;
             }
         }

@@ -1,7 +1,7 @@
 package org.clusterarium.app.engine.session;
 
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.monitor.lab.LabTunnel;
 import org.clusterarium.model.deployment.Lab;
@@ -10,7 +10,6 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.views.words.TroubleWords;
 
 /**
  * Keeps commands that strangers wrote within one lab. {@link #tunnel()} refuses each connection to another server, and the nodes of the lab refuse theirs. What is
@@ -18,9 +17,11 @@ import org.clusterarium.views.words.TroubleWords;
  */
 public final class LabBorder {
     private final Lab lab;
+    private final Function<Trouble, String> words;
 
-    /** Closes the border for as long as the lab lives. */
-    public LabBorder(Lab lab) {
+    /** Closes the border for as long as the lab lives. {@code words} gives the message of a refusal. */
+    public LabBorder(Lab lab, Function<Trouble, String> words) {
+        this.words = words;
         this.lab = lab;
         lab.closeBorder();
     }
@@ -38,8 +39,7 @@ public final class LabBorder {
     /** @throws IllegalArgumentException if the server is not of the lab */
     public void require(NodeAddress server) {
         if (lab.reach(server) == Lab.Reach.OUTSIDE) {
-            throw new IllegalArgumentException(
-                    new TroubleWords(Locale.ENGLISH).whole(new Trouble(server, TroubleKind.OUTSIDE_LAB, "", 0)));
+            throw new IllegalArgumentException(words.apply(new Trouble(server, TroubleKind.OUTSIDE_LAB, "", 0)));
         }
     }
 

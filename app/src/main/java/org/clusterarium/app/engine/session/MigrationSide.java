@@ -3,7 +3,6 @@ package org.clusterarium.app.engine.session;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -29,54 +28,48 @@ public final class MigrationSide implements AutoCloseable {
      *
      * @throws UnusableSideException with the masters of the Sentinels, if it is not clear which one is meant
      */
-    public static MigrationSide connect(Environment environment, Migrations.End end) throws IOException {
-        Connection connection = open(environment, warning -> {}, ConnectionRequest.unsaved(end.connection()), end);
+    public static MigrationSide connect(Sessions sessions, Migrations.End end) throws IOException {
+        Session session = open(sessions, ConnectionRequest.unsaved(end.connection()), end);
         try {
-            return new MigrationSide(connection.gateway(), of(connection, end));
+            return new MigrationSide(session.gateway(), of(session, end));
         } catch (RuntimeException e) {
-            connection.gateway().close();
+            session.close();
             throw e;
         }
     }
 
-    public static Connection open(
-            Environment environment, Consumer<String> warnings, ConnectionRequest request, Migrations.End end)
-            throws IOException {
-        return new ConnectionFactory(environment, warnings, request)
-                .open(new ConnectionFactory.Options(
-                        ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true));
+    public static Session open(Sessions sessions, ConnectionRequest request, Migrations.End end) throws IOException {
+        return sessions.open(
+                request, new Sessions.Options(ConnectionMode.OPERATE, GatewayLimits.REMOTE, end.confirmation(), true));
     }
 
     /** @throws UnusableSideException as {@link #connect} */
-    public static Side of(Connection connection, Migrations.End end) {
-        connection.requireOneCluster();
+    public static Side of(Session session, Migrations.End end) {
+        session.requireOneCluster();
         ConnectionSettings settings = end.connection();
-        Optional<String> master = master(connection, settings, end);
-        if (master.isEmpty() && !connection.sentinels().isEmpty()) {
+        Optional<String> master = master(session, settings, end);
+        if (master.isEmpty() && !session.sentinels().isEmpty()) {
             throw new UnusableSideException(
-                    settings.name(), "", List.of(), connection.sentinels().masterNames());
+                    settings.name(), "", List.of(), session.sentinels().masterNames());
         }
         Supplier<Optional<NodeAddress>> named =
-                () -> master.flatMap(name -> connection.watching().again().leading(name))
+                () -> master.flatMap(name -> session.watching().again().leading(name))
                         .filter(opinion -> opinion.sentinel().answers())
-                        .map(opinion -> connection
-                                .gateway()
+                        .map(opinion -> session.gateway()
                                 .routes()
                                 .reachable(opinion.master().instance().address()));
-        List<NodeAddress> servers = connection.addresses();
-        return new Side(settings.name(), settings.ssh().host(), connection.gateway(), settings.seeds(), servers, named);
+        List<NodeAddress> servers = session.addresses();
+        return new Side(settings.name(), settings.ssh().host(), session.gateway(), settings.seeds(), servers, named);
     }
 
-    private static Optional<String> master(Connection connection, ConnectionSettings settings, Migrations.End end) {
-        List<String> names = connection.sentinels().masterNames();
+    private static Optional<String> master(Session session, ConnectionSettings settings, Migrations.End end) {
+        List<String> names = session.sentinels().masterNames();
         if (!end.master().isEmpty()) {
             return Optional.of(end.master()).filter(names::contains);
         }
         return settings.seeds().stream()
-                .flatMap(seed -> connection
-                        .sentinels()
-                        .nameOf(connection.gateway().routes().announced(seed))
-                        .stream())
+                .flatMap(seed ->
+                        session.sentinels().nameOf(session.gateway().routes().announced(seed)).stream())
                 .findFirst()
                 .or(() -> names.stream().filter(any -> names.size() == 1).findFirst());
     }

@@ -16,8 +16,8 @@ import org.clusterarium.app.engine.operation.VirtualStepTime;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationListener;
 import org.clusterarium.app.engine.operation.run.OperationRunner;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -147,14 +147,10 @@ public final class RestartTrial implements OperationListener {
     }
 
     private static Plan plan(DeploymentSnapshot shown) {
-        Map<NodeId, String> hosts = new TreeMap<>();
-        shown.hosts()
-                .forEach(host ->
-                        host.nodes().forEach(node -> hosts.put(node, host.host().name())));
         ClusterPicture picture = new ClusterPicture(
                 shown.topology(),
-                hosts,
-                SnapshotObservation.facts(shown),
+                shown.hostNames(),
+                ClusterObservation.serversOf(shown),
                 SlotFigures.UNKNOWN,
                 Watching.by(shown.sentinels()));
         try {

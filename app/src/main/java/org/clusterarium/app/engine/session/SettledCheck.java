@@ -20,50 +20,49 @@ import org.clusterarium.model.topology.SentinelReports;
 /**
  * Surveys a deployment for a command, and again for a few seconds while something is found that may pass. Blocks.
  *
- * @param connection with the last answers
+ * @param session with the last answers
  * @param sentinels what the Sentinels said last, with what the servers would answer to their orders
  * @param evidence of the last survey
  * @param firstFindings of the first survey; empty if it was the only one
  */
 public record SettledCheck(
-        Connection connection, SentinelReports sentinels, HealthEvidence evidence, List<Finding> firstFindings) {
+        Session session, SentinelReports sentinels, HealthEvidence evidence, List<Finding> firstFindings) {
     /** Sentinels need this long to find each other after a failover or a start. */
     private static final long SENTINELS_SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Waits for what passes by itself between servers, such as a handshake. */
-    public static SettledCheck ofServers(Connection connection) {
-        return settled(connection, Connection.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
+    public static SettledCheck ofServers(Session session) {
+        return settled(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
     }
 
     /** Waits while anything is wrong. No server needs to answer. */
-    public static SettledCheck ofSentinels(Connection connection) {
+    public static SettledCheck ofSentinels(Session session) {
         return settled(
-                connection,
+                session,
                 SENTINELS_SETTLING_NANOS,
-                check ->
-                        check.finds(any -> true) || !check.connection.troubles().isEmpty());
+                check -> check.finds(any -> true) || !check.session.troubles().isEmpty());
     }
 
     /** Surveys once. */
-    public static SettledCheck once(Connection connection) {
+    public static SettledCheck once(Session session) {
         Optional<ClusterSurvey> survey =
-                connection.answers().isEmpty() ? Optional.empty() : Optional.of(connection.survey(Set.of()));
+                session.answers().isEmpty() ? Optional.empty() : Optional.of(session.survey(Set.of()));
         SentinelReports sentinels =
-                survey.map(known -> known.picture().watching().reports()).orElseGet(connection::sentinels);
+                survey.map(known -> known.picture().watching().reports()).orElseGet(session::sentinels);
         HealthEvidence evidence = new HealthEvidence(survey.map(ClusterSurvey::observation), sentinels)
-                .withTroubles(connection.troubles(), connection.gateway().routes());
-        return new SettledCheck(connection, sentinels, evidence, List.of());
+                .withTroubles(session.troubles(), session.gateway().routes());
+        return new SettledCheck(session, sentinels, evidence, List.of());
     }
 
-    private static SettledCheck settled(Connection connection, long timeoutNanos, Predicate<SettledCheck> waits) {
-        SettledCheck first = once(connection);
+    private static SettledCheck settled(Session session, long timeoutNanos, Predicate<SettledCheck> waits) {
+        SettledCheck first = once(session);
         SettledCheck last = first;
         long deadline = System.nanoTime() + timeoutNanos;
         while (waits.test(last) && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(Connection.POLL_NANOS);
-            SettledCheck next = once(last.connection.again());
+            LockSupport.parkNanos(Session.POLL_NANOS);
+            SettledCheck next = once(last.session.again());
             last = new SettledCheck(
-                    next.connection,
+                    next.session,
                     next.sentinels,
                     next.evidence.after(first.evidence),
                     HealthRules.findings(first.evidence));

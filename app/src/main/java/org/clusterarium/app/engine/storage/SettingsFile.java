@@ -20,6 +20,9 @@ public final class SettingsFile {
 
     private static final long LARGEST_BYTES = 1 << 20;
 
+    private static final String CONNECTIONS = "connections";
+    private static final String LAST_DEPLOYMENT = "lastDeployment";
+
     private final Path file;
 
     public SettingsFile(Path file) {
@@ -39,7 +42,7 @@ public final class SettingsFile {
             return new Loaded(Settings.DEFAULT, Optional.empty());
         }
         try {
-            return new Loaded(SettingsJson.read(tree()), Optional.empty());
+            return new Loaded(settingsIn(tree()), Optional.empty());
         } catch (IOException e) {
             return new Loaded(Settings.DEFAULT, Optional.of(keepAside(e)));
         }
@@ -49,7 +52,7 @@ public final class SettingsFile {
     public List<ConnectionSettings> connections(Consumer<String> problem) {
         if (Files.exists(file)) {
             try {
-                return ConnectionJson.read(tree().path("connections"));
+                return ConnectionJson.read(tree().path(CONNECTIONS));
             } catch (IOException e) {
                 problem.accept(keepAside(e));
             }
@@ -71,7 +74,14 @@ public final class SettingsFile {
                 keepAside(unreadable);
             }
         }
-        json.setAll(Json.MAPPER.<ObjectNode>valueToTree(SettingsJson.of(settings)));
+        json.setAll(Json.MAPPER.<ObjectNode>valueToTree(settings.window()));
+        json.set(
+                CONNECTIONS,
+                Json.MAPPER.valueToTree(
+                        settings.connections().stream().map(ConnectionJson::of).toList()));
+        if (settings.lastDeployment().isPresent()) {
+            json.put(LAST_DEPLOYMENT, settings.lastDeployment().get());
+        }
         AtomicFile.write(file, Json.indented(json));
     }
 
@@ -84,6 +94,13 @@ public final class SettingsFile {
         synchronized (SettingsFile.class) {
             save(change.apply(load().settings()));
         }
+    }
+
+    private static Settings settingsIn(ObjectNode json) {
+        Optional<String> last =
+                Optional.of(json.path(LAST_DEPLOYMENT).asText("")).filter(name -> !name.isEmpty());
+        List<ConnectionSettings> connections = ConnectionJson.read(json.path(CONNECTIONS));
+        return new Settings(json.remove(List.of(CONNECTIONS, LAST_DEPLOYMENT)), last, connections);
     }
 
     private ObjectNode tree() throws IOException {

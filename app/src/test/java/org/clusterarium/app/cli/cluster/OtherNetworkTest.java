@@ -17,10 +17,10 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.HiddenServers;
@@ -103,7 +103,7 @@ class OtherNetworkTest {
                 new Properties(),
                 new HashMap<>(Map.of("CLUSTERARIUM_STATE_DIR", folder.toString())),
                 InputStream.nullInputStream());
-        try (RemoteSession session = Connector.open(
+        try (RemoteSession session = Sessions.watch(
                 settings,
                 SecretSupplier.NONE,
                 Optional.empty(),
@@ -118,7 +118,7 @@ class OtherNetworkTest {
                     ReshardPlanner.plan(
                             picture(operations),
                             new ReshardRequest.Number(first, 1_000, List.of(new NodeId(id(servers, 1))))));
-            EmptyNode newcomer = done(operations.candidate(servers.published(3)));
+            EmptyNode newcomer = done(operations.inspection().candidate(servers.published(3)));
             assertThat(newcomer.address().hostAndPort())
                     .isEqualTo(HiddenServers.announced(3).hostAndPort());
             run(operations, AddNodePlanner.asReplica(picture(operations), newcomer, Optional.of(first)));
@@ -166,7 +166,7 @@ class OtherNetworkTest {
     }
 
     private static ClusterPicture picture(Operations operations) {
-        return done(operations.survey(Set.of(Measure.KEYS))).picture();
+        return done(operations.inspection().survey(Set.of(Measure.KEYS))).picture();
     }
 
     private String id(HiddenServers servers, int server) {

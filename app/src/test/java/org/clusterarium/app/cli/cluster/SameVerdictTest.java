@@ -23,11 +23,11 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.OperationService;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.app.support.Eventually;
@@ -226,7 +226,7 @@ class SameVerdictTest {
 
     private RemoteSession open(RealRedis seed) {
         ConnectionSettings settings = ConnectionSettings.to("shop", List.of(seed.address()));
-        return Connector.open(
+        return Sessions.watch(
                 settings,
                 SecretSupplier.NONE,
                 Optional.empty(),

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.app.support.Eventually;
@@ -88,7 +88,7 @@ class UnconfirmedMembersTest {
         RecordedNode stranger = stranger();
         ConnectionSettings settings =
                 ConnectionSettings.to("shop", List.of(nodes.get(0).address()));
-        try (RemoteSession session = Connector.open(
+        try (RemoteSession session = Sessions.watch(
                 settings,
                 node -> Optional.of(NodeSecret.of("", "sesame".toCharArray())),
                 Tunnel.NONE,

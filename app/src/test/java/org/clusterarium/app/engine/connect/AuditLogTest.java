@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -42,7 +42,7 @@ class AuditLogTest {
                     ConnectionSettings.to("shop", List.of(server.address())).withLabel(ConnectionLabel.STAGE);
             AuditLog audit = new AuditLog(folder, settings, "ann", NOON);
             List<CommandLog.Entry> log;
-            try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
+            try (RemoteSession session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
                 session.switchMode(ConnectionMode.OPERATE, "");
                 send(session, server, "CONFIG", "SET", "masterauth", "hunter2", "maxmemory", "0");
                 send(session, server, "DBSIZE");
@@ -99,7 +99,7 @@ class AuditLogTest {
         try (RealRedis server = RealRedis.start()) {
             ConnectionSettings settings = ConnectionSettings.to("shop", List.of(server.address()));
             AuditLog audit = new AuditLog(folder, settings, "ann", NOON);
-            try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
+            try (RemoteSession session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
                 session.switchMode(ConnectionMode.OPERATE, "");
                 List<NodeCommand> commands = List.of(
                         NodeCommand.of("CONFIG", "SET", "maxmemory", "0"),
@@ -133,7 +133,7 @@ class AuditLogTest {
     void theFileIsClosedWithTheConnection(@TempDir Path folder) throws IOException {
         ConnectionSettings settings = ConnectionSettings.to("shop", List.of(NodeAddress.of("127.0.0.1", 1)));
         AuditLog audit = new AuditLog(folder.toRealPath(), settings, "ann", NOON);
-        try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
+        try (RemoteSession session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
             session.switchMode(ConnectionMode.OPERATE, "");
             assertThat(openFiles()).contains(audit.file().toString());
         }
@@ -154,7 +154,7 @@ class AuditLogTest {
         ConnectionSettings settings = ConnectionSettings.to(
                 "shop", List.of(new org.clusterarium.model.topology.NodeAddress("127.0.0.1", 1, 0)));
         AuditLog audit = new AuditLog(file, settings, "ann", NOON);
-        try (RemoteSession session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
+        try (RemoteSession session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
             assertThatThrownBy(() -> session.switchMode(ConnectionMode.OPERATE, ""))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("audit");

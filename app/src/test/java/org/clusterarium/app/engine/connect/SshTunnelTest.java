@@ -20,8 +20,8 @@ import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
 import org.apache.sshd.server.shell.ProcessShellCommandFactory;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
@@ -51,7 +51,7 @@ public class SshTunnelTest {
                     ConnectionSettings.to("test", List.of(cluster.server(0).address()));
             SshSettings byKey =
                     new SshSettings("127.0.0.1", server.getPort(), "ann", keyFile.toString(), known.toString());
-            try (RemoteSession session = Connector.open(
+            try (RemoteSession session = Sessions.watch(
                     settings.withSsh(byKey),
                     SecretSupplier.NONE,
                     new SshTunnel(byKey, Optional::empty),

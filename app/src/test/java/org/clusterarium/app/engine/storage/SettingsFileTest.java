@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.window.WindowSettingsJson;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SettingsFileTest {
     private static final Settings CHOSEN = new Settings(
-            new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, true),
+            WindowSettingsJson.write(
+                    new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, true)),
             Optional.of("lab"),
             List.of(new ConnectionSettings(
                             "shop",
@@ -114,7 +116,8 @@ class SettingsFileTest {
         Path file = Files.writeString(
                 folder.resolve("settings.json"),
                 "{\"theme\": 7, \"language\": \"xx\", \"width\": \"wide\", \"zoomPercent\": 9000, \"splits\": [1]}");
-        WindowSettings window = new SettingsFile(file).load().settings().window();
+        WindowSettings window =
+                WindowSettingsJson.read(new SettingsFile(file).load().settings().window());
         assertThat(window.theme()).isEqualTo(WindowSettings.DEFAULT.theme());
         assertThat(window.width()).isEqualTo(WindowSettings.DEFAULT.width());
         assertThat(window.language()).isEqualTo(Locale.ENGLISH);

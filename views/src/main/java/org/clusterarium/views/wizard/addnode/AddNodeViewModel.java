@@ -126,7 +126,7 @@ public final class AddNodeViewModel extends WizardRequest {
         return isSentinel()
                 ? take(place, found -> sentinel = Optional.of(found))
                 : take(
-                        place.thenCompose(subject().orElseThrow().operations()::candidate),
+                        place.thenCompose(subject().orElseThrow().inspection()::candidate),
                         found -> candidate = Optional.of(found));
     }
 

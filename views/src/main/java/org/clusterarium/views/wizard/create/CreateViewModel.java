@@ -11,7 +11,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
-import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
@@ -48,9 +48,9 @@ public final class CreateViewModel extends WizardRequest {
             throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.MIN_MASTERS, typed.size()));
         }
         String text = addresses.get();
-        Operations operations = subject().orElseThrow().operations();
+        Inspection inspection = subject().orElseThrow().inspection();
         List<CompletableFuture<EmptyNode>> asked = typed.stream()
-                .map(address -> operations.candidate(address).toCompletableFuture())
+                .map(address -> inspection.candidate(address).toCompletableFuture())
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenAccept(all -> {
             if (text.equals(addresses.get())) {

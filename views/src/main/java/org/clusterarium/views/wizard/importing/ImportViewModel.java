@@ -54,7 +54,7 @@ public final class ImportViewModel extends WizardRequest {
         List<String> before = fields();
         return subject()
                 .orElseThrow()
-                .operations()
+                .inspection()
                 .databases(typed, user.get().strip(), Secrets.typed(password.get(), ""))
                 .thenAccept(found -> {
                     if (found.isEmpty()) {

@@ -32,7 +32,7 @@ public final class RestoreViewModel extends WizardRequest {
     @Override
     protected CompletionStage<Void> leave() {
         String chosen = folder.get();
-        return subject().orElseThrow().operations().backup(chosen.strip()).thenAccept(found -> {
+        return subject().orElseThrow().inspection().backup(chosen.strip()).thenAccept(found -> {
             if (chosen.equals(folder.get())) {
                 content = Optional.of(found);
                 changed();

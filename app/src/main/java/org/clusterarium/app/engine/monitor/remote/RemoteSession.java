@@ -97,20 +97,20 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private volatile Optional<History> history = Optional.empty();
 
     /** Sentinels without a login of their own are tried with that of the servers, and without one. */
-    record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
+    public record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
 
     /**
      * The listeners of the gateway.
      *
      * @param beforeOperating called before the connection may change anything; throws IllegalStateException if changes could not be recorded
      */
-    record GatewayListeners(NodeTroubles troubles, CommandLog log, Runnable beforeOperating) {}
+    public record GatewayListeners(NodeTroubles troubles, CommandLog log, Runnable beforeOperating) {}
 
     /**
      * @param gateway belongs to the session from now on
      * @param worker makes what can be done on the servers
      */
-    RemoteSession(
+    public RemoteSession(
             ConnectionSettings settings,
             ServerGateway gateway,
             Logins logins,
@@ -181,7 +181,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     /** Begins to connect. Never fails: nodes that do not answer are told by {@link #troubles()}. */
-    void start() {
+    public void start() {
         cluster.start();
     }
 

@@ -26,9 +26,9 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.NodeFacts;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ReplicaSettingCheck;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -134,7 +134,7 @@ public final class Inspector {
             progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, asked.get()));
             return told;
         });
-        Map<NodeId, NodeFacts> facts = new TreeMap<>();
+        Map<NodeId, ServerState> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();
         Map<NodeId, Map<String, String>> configuration = new TreeMap<>();
         Map<Integer, Map<NodeId, Long>> holdings = new TreeMap<>();
@@ -160,13 +160,13 @@ public final class Inspector {
     }
 
     /** Whether the servers would obey the Sentinels, and which of them hold no data. */
-    private Map<NodeId, OrderTrial> trials(List<NodeObservation> answers, Map<NodeId, NodeFacts> facts) {
+    private Map<NodeId, OrderTrial> trials(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
         Map<NodeAddress, OrderTrial> asked = SentinelTrials.ask(
                 watcher, answers.stream().map(NodeObservation::address).toList());
         Map<NodeId, OrderTrial> trials = new TreeMap<>();
         for (NodeObservation answer : answers) {
             NodeInfo info = answer.info();
-            NodeFacts master = facts.getOrDefault(AddressId.of(info.masterAddress()), NodeFacts.UNKNOWN);
+            ServerState master = facts.getOrDefault(AddressId.of(info.masterAddress()), ServerState.UNKNOWN);
             boolean isEmpty = !info.master() && !info.masterLinkUp() && info.keys() == 0 && master.keys() > 0;
             OrderTrial trial = asked.getOrDefault(answer.address(), OrderTrial.FINE);
             answer.id()
@@ -183,7 +183,7 @@ public final class Inspector {
      */
     private record Details(
             NodeId node,
-            NodeFacts facts,
+            ServerState facts,
             long currentEpoch,
             Map<String, String> configuration,
             Figures figures,
@@ -234,7 +234,7 @@ public final class Inspector {
                                 : Optional.of(Map.of()));
     }
 
-    private NodeFacts facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
+    private ServerState facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
         ClusterNode self = answer.self().orElseThrow();
         NodeAddress node = answer.address();
         boolean replicasHoldSlotsOpen = merged.replicasOf(self.id()).stream()
@@ -243,7 +243,7 @@ public final class Inspector {
                         answer.info().version())
                 .filter(any -> self.isMaster() && merged.has(Capability.SLOTS));
         return answer.facts()
-                .closer(
+                .with(new ServerState.Probes(
                         number(configuration.getOrDefault("maxmemory", "")),
                         replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(questions, node),
                         self.isMaster()
@@ -253,7 +253,7 @@ public final class Inspector {
                         ofClusterMaster
                                 .map(version -> MasterProbes.hiddenKeys(questions, node, self, version))
                                 .orElse(0L),
-                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version)));
+                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version))));
     }
 
     /** Whether a node has keys that are in none of its slots. */

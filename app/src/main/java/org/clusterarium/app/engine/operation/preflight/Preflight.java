@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.operation.preflight;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,14 +22,12 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.words.FindingWords;
 
 /** What must hold before the first step of a plan: it fits the cluster as it is, and slots are moved only where nothing is wrong. */
 public final class Preflight {
@@ -139,28 +136,21 @@ public final class Preflight {
     /**
      * To move slots while some have no owner, two owners or are open damages the cluster more. A dead replica does no harm.
      *
-     * @throws IllegalStateException naming the damages
+     * @throws DamagedClusterException with the damages
      */
     public static void requireWhole(List<NodeView> views) {
         ClusterTopology now = MergedView.of(views);
         Set<NodeId> answering = answering(views);
-        List<String> wrong = new ArrayList<>();
+        List<String> silentMasters = new ArrayList<>();
         now.masters().stream()
                 .filter(master ->
                         !answering.contains(master.id()) && !master.slots().isEmpty())
-                .forEach(silent -> wrong.add(silent.address().hostAndPort() + " could not be asked"));
+                .forEach(silent -> silentMasters.add(silent.address().hostAndPort() + " could not be asked"));
         List<Finding> errors = SlotCheck.check(views, now).stream()
                 .filter(Finding::blocksMoves)
                 .toList();
-        int number = wrong.size() + errors.size();
-        if (!errors.isEmpty()) {
-            FindingWords words = FindingWords.ofAddresses(now, Locale.ENGLISH);
-            wrong.addAll(words.together(errors).values());
-        }
-        if (!wrong.isEmpty()) {
-            throw new RefusedException(
-                    "The cluster must be whole before slots are moved; plan a fix first. " + String.join("; ", wrong),
-                    Reason.of(PlanObstacle.NOT_WHOLE, number));
+        if (!silentMasters.isEmpty() || !errors.isEmpty()) {
+            throw new DamagedClusterException(silentMasters, errors, now);
         }
     }
 

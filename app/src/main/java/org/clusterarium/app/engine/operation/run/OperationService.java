@@ -6,56 +6,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
-import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
-import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
-import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
-import org.clusterarium.app.engine.monitor.survey.OutsideServer;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
-import org.clusterarium.app.engine.operation.backup.BackupScan;
-import org.clusterarium.app.engine.operation.backup.NodeReaders;
-import org.clusterarium.app.engine.operation.preflight.MoveRisks;
 import org.clusterarium.app.engine.operation.preflight.Preflight;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.Secrets;
-import org.clusterarium.model.investigate.Investigator;
-import org.clusterarium.model.keyspace.KeyInventory;
-import org.clusterarium.model.keyspace.KeyOrigin;
-import org.clusterarium.model.keyspace.ReadingProgress;
-import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.UnfinishedOperation;
-import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
-import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
-import org.clusterarium.model.preview.MoveContents;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +42,8 @@ public final class OperationService implements SessionWork {
     private final OperationContext context;
     private final OperationJournals journals;
     private final SessionFiles files;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final BackgroundTasks tasks = new BackgroundTasks();
+    private final InspectionService inspection;
     /** An operation either goes on or is cancelled, not both at once. */
     private final Object turn = new Object();
 
@@ -83,6 +57,12 @@ public final class OperationService implements SessionWork {
         this.context = context;
         this.journals = journals;
         files = new SessionFiles(place, journals);
+        inspection = new InspectionService(
+                place,
+                context,
+                files,
+                tasks,
+                () -> known().filter(one -> !one.isOver()).isPresent());
     }
 
     /** On the servers of a session. Backups go to a folder beside that of the journals. */
@@ -99,89 +79,13 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures) {
-        return survey(measures, SurveyProgress.NONE);
-    }
-
-    @Override
-    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
-        return async(() -> files.addTo(
-                place.survey(measures, progress),
-                known().filter(one -> !one.isOver()).isPresent()));
-    }
-
-    @Override
-    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
-        return async(() -> MoveRisks.of(context, plan, MergedView.of(views()), progress));
-    }
-
-    @Override
-    public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
-        return async(() -> questions.apply(new NodeInvestigator(
-                new NodeInvestigator.Access(place.gateway(), place.secrets()),
-                place.guide().nodes())));
-    }
-
-    @Override
-    public CompletionStage<KeyInventory> keySpace(KeyOrigin origin, ReadingProgress progress) {
-        KeySpaceReading reading = new KeySpaceReading(progress);
-        return async(() -> switch (origin) {
-            case KeyOrigin.Files files -> reading.ofFiles(files);
-            case KeyOrigin.Servers servers ->
-                reading.ofServers(
-                        servers, place.survey(Set.of(), SurveyProgress.NONE).picture(), place.gateway());
-        });
-    }
-
-    @Override
-    public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
-        return async(() -> ConfigurationChange.plan(
-                place.gateway().forPolling(),
-                place.survey(Set.of(), SurveyProgress.NONE).picture(),
-                place.look().stream()
-                        .filter(node -> nodes.contains(node.address().hostAndPort()))
-                        .toList(),
-                // the form offers only nodes that answer
-                any -> true,
-                option,
-                value));
-    }
-
-    @Override
-    public CompletionStage<EmptyNode> candidate(NodeAddress address) {
-        return async(() -> {
-            place.gateway().logInAsUsual(address);
-            return newcomers().ask(MergedView.of(MemberViews.of(place.look())), address, place.guide()::hostOf);
-        });
-    }
-
-    @Override
-    public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
-        return async(() -> {
-            boolean isMember = place.guide().nodes().stream()
-                    .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
-            // a member keeps its login; the planner refuses it as a source
-            return isMember
-                    ? OutsideServer.databases(place.gateway().forPolling(), source)
-                    : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
-        });
-    }
-
-    @Override
-    public CompletionStage<RestoreFacts> backup(String folder) {
-        return async(() -> {
-            BackupScan.Result found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
-            return NodeReaders.ask(place.gateway().forPolling(), MergedView.of(views()), found.content());
-        });
-    }
-
-    private JoinCandidates newcomers() {
-        return new JoinCandidates(place.gateway().forPolling(), place.guide().routes(), place.guide()::reachedAt);
+    public Inspection inspection() {
+        return inspection;
     }
 
     @Override
     public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
-        return async(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
+        return tasks.submit(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
     }
 
     /** An operation that has failed makes room for a plan that fits the cluster. It stays where it is, as after {@link #leave}. */
@@ -189,10 +93,10 @@ public final class OperationService implements SessionWork {
         OperationRun failed = known().filter(OperationRun::hasFailed).orElse(null);
         if (failed != null) {
             requireMayChange();
-            Preflight.require(next, views());
+            Preflight.require(next, inspection.views());
             endWaiting(failed);
             synchronized (turn) {
-                failed.leave(failed.settle(views()));
+                failed.leave(failed.settle(inspection.views()));
                 release(failed);
             }
         }
@@ -200,12 +104,12 @@ public final class OperationService implements SessionWork {
     }
 
     private OperationProgress startNext(Plan plan, OperationPace pace) throws IOException {
-        List<NodeView> views = views();
+        List<NodeView> views = inspection.views();
         ClusterTopology now = MergedView.of(views);
         journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
         Preflight.require(plan, views);
         if (plan.kind() == PlanKind.CREATE) {
-            newcomers().requireEmpty(plan);
+            inspection.newcomers().requireEmpty(plan);
         }
         OperationRun next =
                 OperationRun.begin(context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
@@ -232,7 +136,7 @@ public final class OperationService implements SessionWork {
             }
             starting = true;
         }
-        async(() -> goOn(one)).whenComplete((progress, failure) -> {
+        tasks.submit(() -> goOn(one)).whenComplete((progress, failure) -> {
             synchronized (this) {
                 starting = false;
             }
@@ -245,7 +149,7 @@ public final class OperationService implements SessionWork {
     private OperationProgress goOn(OperationRun one) throws IOException, InterruptedException {
         requireMayChange();
         endWaiting(one);
-        List<NodeView> views = views();
+        List<NodeView> views = inspection.views();
         synchronized (turn) {
             return one.isOver() ? one.progress() : launch(one, one.attempt(views));
         }
@@ -265,7 +169,7 @@ public final class OperationService implements SessionWork {
 
     @Override
     public void cancel() {
-        known().ifPresent(one -> async(() -> {
+        known().ifPresent(one -> tasks.submit(() -> {
                     endWaiting(one);
                     synchronized (turn) {
                         one.cancel();
@@ -291,8 +195,8 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<List<UnfinishedOperation>> unfinished() {
-        return async(() -> {
-            List<NodeView> views = views();
+        return tasks.submit(() -> {
+            List<NodeView> views = inspection.views();
             List<UnfinishedOperation> left = new ArrayList<>();
             for (Path path : journals.unfinished(MergedView.of(views))) {
                 if (!JournalFile.isInUse(path)) {
@@ -308,7 +212,7 @@ public final class OperationService implements SessionWork {
     @Override
     public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
         return begin(() -> {
-            List<NodeView> views = views();
+            List<NodeView> views = inspection.views();
             OperationRun one = reopen(id, MergedView.of(views), pace);
             OperationRun.Attempt attempt;
             try {
@@ -325,7 +229,7 @@ public final class OperationService implements SessionWork {
     @Override
     public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
         return begin(() -> {
-            List<NodeView> found = views();
+            List<NodeView> found = inspection.views();
             try (OperationRun one = reopen(id, MergedView.of(found), pace)) {
                 List<NodeView> views = one.settle(found);
                 ClusterTopology now = MergedView.of(views);
@@ -342,8 +246,8 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<Void> leave(String id) {
-        return async(() -> {
-                    List<NodeView> views = views();
+        return tasks.submit(() -> {
+                    List<NodeView> views = inspection.views();
                     try (OperationRun one = reopen(id, MergedView.of(views), OperationPace.FULL)) {
                         one.leave(one.settle(views));
                         return one.state();
@@ -379,7 +283,7 @@ public final class OperationService implements SessionWork {
         if (last != null) {
             last.closeQuietly();
         }
-        threads.shutdown();
+        tasks.shutdown();
     }
 
     private OperationProgress launch(OperationRun one, OperationRun.Attempt attempt) {
@@ -428,7 +332,7 @@ public final class OperationService implements SessionWork {
 
     /** Work after which another operation is under way; refused while one is. */
     private CompletionStage<OperationProgress> begin(Callable<OperationProgress> work) {
-        return async(() -> {
+        return tasks.submit(() -> {
             requireMayChange();
             synchronized (this) {
                 OperationRun last = run;
@@ -465,33 +369,7 @@ public final class OperationService implements SessionWork {
         throw new RefusedException(PlanObstacle.NOT_LEFT, id);
     }
 
-    private List<NodeView> views() {
-        List<NodeView> views = MemberViews.of(place.look());
-        if (views.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
-        }
-        return views;
-    }
-
     private synchronized Optional<OperationRun> known() {
         return Optional.ofNullable(run);
-    }
-
-    private <T> CompletableFuture<T> async(Callable<T> work) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        try {
-            threads.execute(() -> {
-                try {
-                    result.complete(work.call());
-                } catch (Exception e) {
-                    result.completeExceptionally(
-                            e instanceof IllegalStateException ? e : new IllegalStateException(Failures.message(e), e));
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Nothing begins after the end", e);
-            result.completeExceptionally(new RefusedException(PlanObstacle.CONNECTION_CLOSED));
-        }
-        return result;
     }
 }

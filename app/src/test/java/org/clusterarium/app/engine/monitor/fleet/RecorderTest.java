@@ -15,9 +15,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.history.HistoryStore;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Health;
@@ -54,7 +54,7 @@ class RecorderTest {
     @BeforeEach
     void connect() {
         ConnectionSettings settings = ConnectionSettings.to(NAME, List.of(NodeAddress.of("127.0.0.1", 1)));
-        session = Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings));
+        session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings));
     }
 
     @AfterEach

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.fleet.DeploymentRecorder.SlotSampler;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -59,7 +59,7 @@ class SlotSamplerTest {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 0, 0, 15_000))) {
             ConnectionSettings settings = ConnectionSettings.to("shop", lab.seeds());
             try (RemoteSession session =
-                    Connector.open(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
+                    Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
                 Eventually.isTrue(
                         "the cluster is up",
                         () -> session.latest().health().ok()

@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
-import org.clusterarium.model.check.SnapshotObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
@@ -227,8 +227,7 @@ class OneTruthTest {
 
     private static void compareWithState(Situation situation, DeploymentSnapshot shown, String moment) {
         HealthState state = Health.of(
-                        SnapshotCheck.check(shown, SnapshotObservation.of(shown, Optional.empty())),
-                        Health.Circumstances.DEFAULT)
+                        SnapshotCheck.check(shown, ClusterObservation.of(shown)), Health.Circumstances.DEFAULT)
                 .state();
         boolean isServed = switch (situation) {
             case Situation.Served it -> true;
@@ -242,7 +241,7 @@ class OneTruthTest {
 
         assertThat(state == HealthState.OUTAGE).as("state, " + moment).isEqualTo(!isServed);
         if (isSplit(situation) && shown.health().coveredSlots().size() == HashSlot.COUNT) {
-            assertThat(SnapshotCheck.check(shown, SnapshotObservation.of(shown, Optional.empty())))
+            assertThat(SnapshotCheck.check(shown, ClusterObservation.of(shown)))
                     .as("the successor serves the slots, " + moment)
                     .noneMatch(SlotFinding.SlotsOfFailedOwner.class::isInstance)
                     .anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);

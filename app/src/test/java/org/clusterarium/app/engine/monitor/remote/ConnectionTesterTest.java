@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
@@ -138,7 +139,7 @@ class ConnectionTesterTest {
             ConnectionSettings mapped =
                     ConnectionSettings.to("containers", seeds.subList(2, 3)).withAddressMap(report.proposal());
             try (RemoteSession session =
-                    Connector.open(mapped, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(mapped))) {
+                    Sessions.watch(mapped, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(mapped))) {
                 Eventually.isTrue(
                         "all nodes are reached through their doors",
                         () -> session.latest().health().ok()

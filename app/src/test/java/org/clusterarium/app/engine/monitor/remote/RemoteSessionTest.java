@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.RealCluster;
@@ -172,7 +173,7 @@ class RemoteSessionTest {
     }
 
     private static RemoteSession open(ConnectionSettings settings, SecretSupplier secrets) {
-        return Connector.open(settings, secrets, Tunnel.NONE, Audits.inTemporaryFolder(settings));
+        return Sessions.watch(settings, secrets, Tunnel.NONE, Audits.inTemporaryFolder(settings));
     }
 
     private static SecretSupplier password(String user, String password) {

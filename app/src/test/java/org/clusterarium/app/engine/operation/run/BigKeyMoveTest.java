@@ -45,9 +45,10 @@ class BigKeyMoveTest {
             NodeId target =
                     new NodeId(cluster.send(other, "CLUSTER", "MYID").text().orElseThrow());
             Plan plan = ReshardPlanner.plan(
-                    done(operations.survey(Set.of())).picture(),
+                    done(operations.inspection().survey(Set.of())).picture(),
                     new ReshardRequest.Chosen(target, SlotSet.ofSlots(List.of(slot))));
-            assertThat(done(operations.contents(plan, SurveyProgress.NONE)).risks())
+            assertThat(done(operations.inspection().contents(plan, SurveyProgress.NONE))
+                            .risks())
                     .singleElement()
                     .isInstanceOfSatisfying(Risk.BigKey.class, big -> {
                         assertThat(big.key()).isEqualTo("{b}ig");

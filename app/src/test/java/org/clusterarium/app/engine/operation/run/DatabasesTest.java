@@ -35,7 +35,8 @@ class DatabasesTest {
             cluster.put(2, "{tag}third");
             cluster.put(2, "stays");
             Operations operations = session.operations().orElseThrow();
-            ClusterPicture picture = done(operations.survey(Set.of())).picture();
+            ClusterPicture picture =
+                    done(operations.inspection().survey(Set.of())).picture();
             TestOperations.run(operations, toSecond(cluster, picture));
             assertThat(cluster.keys(1)).isEqualTo(List.of(Set.of("{tag}first"), Set.of(), Set.of("{tag}third")));
             assertThat(cluster.keys(0)).isEqualTo(List.of(Set.of(), Set.of(), Set.of("stays")));
@@ -50,7 +51,8 @@ class DatabasesTest {
             session.switchMode(ConnectionMode.OPERATE, "");
             cluster.put(0, "{tag}first");
             Operations operations = session.operations().orElseThrow();
-            ClusterPicture picture = done(operations.survey(Set.of())).picture();
+            ClusterPicture picture =
+                    done(operations.inspection().survey(Set.of())).picture();
             TestOperations.run(operations, toSecond(cluster, picture));
             assertThat(cluster.keys(1)).isEqualTo(List.of(Set.of("{tag}first"), Set.of(), Set.of(), Set.of()));
         }

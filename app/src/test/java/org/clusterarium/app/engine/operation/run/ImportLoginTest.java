@@ -44,20 +44,26 @@ class ImportLoginTest {
             fillAndLock(source);
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
-            assertThatThrownBy(() -> done(operations.databases(source.address(), "", Secrets.NONE)))
+            assertThatThrownBy(() -> done(operations.inspection().databases(source.address(), "", Secrets.NONE)))
                     .hasMessageContaining("NOAUTH");
-            assertThatThrownBy(() -> done(operations.databases(source.address(), "", Secrets.typed("wrong", ""))))
+            assertThatThrownBy(() ->
+                            done(operations.inspection().databases(source.address(), "", Secrets.typed("wrong", ""))))
                     .hasMessageContaining(source.address().hostAndPort());
             Secrets right = Secrets.typed(PASSWORD, "");
-            assertThat(done(operations.databases(source.address(), "", right))).isEqualTo(databases((long) KEYS));
-            assertThat(done(operations.databases(source.address(), "reader", right)))
+            assertThat(done(operations.inspection().databases(source.address(), "", right)))
+                    .isEqualTo(databases((long) KEYS));
+            assertThat(done(operations.inspection().databases(source.address(), "reader", right)))
                     .as("an ACL user")
                     .isEqualTo(databases((long) KEYS));
 
             TestOperations.run(
                     operations,
                     ImportPlanner.plan(
-                            done(operations.survey(Set.of())).picture(), source.address(), databases(0), false, false));
+                            done(operations.inspection().survey(Set.of())).picture(),
+                            source.address(),
+                            databases(0),
+                            false,
+                            false));
             long arrived = 0;
             for (int i = 0; i < 2; i++) {
                 arrived += ((NodeReply.Int) cluster.send(i, "DBSIZE")).value();

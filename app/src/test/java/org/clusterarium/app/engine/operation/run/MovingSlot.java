@@ -35,7 +35,7 @@ final class MovingSlot {
     static Plan plan(Operations operations, RealCluster cluster) {
         NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").text().orElseThrow());
         return ReshardPlanner.plan(
-                done(operations.survey(Set.of())).picture(),
+                done(operations.inspection().survey(Set.of())).picture(),
                 new ReshardRequest.Chosen(target, SlotSet.ofSlots(List.of(NUMBER))));
     }
 

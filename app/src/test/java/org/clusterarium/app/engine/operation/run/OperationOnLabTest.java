@@ -164,7 +164,7 @@ class OperationOnLabTest {
             VirtualLab lab = done(session.lab());
             Operations operations = lab.operations().orElseThrow();
             NodeAddress address = done(lab.startNode("host02"));
-            EmptyNode newcomer = done(operations.candidate(address));
+            EmptyNode newcomer = done(operations.inspection().candidate(address));
             run(operations, AddNodePlanner.asMaster(picture(operations), newcomer, Optional.empty()));
             Plan leave = RemoveNodePlanner.plan(
                     picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, false));
@@ -176,7 +176,7 @@ class OperationOnLabTest {
                             .anyMatch(step -> step.step() instanceof PlanStep.Reset));
             done(lab.inject(new Fault.BootNode(newcomer.id())));
             awaitDone(operations);
-            assertThat(done(operations.candidate(address)).id())
+            assertThat(done(operations.inspection().candidate(address)).id())
                     .as("it knows nobody, and could join again")
                     .isEqualTo(newcomer.id());
         }
@@ -260,7 +260,7 @@ class OperationOnLabTest {
         Lab lab = shown.lab().orElseThrow();
         assertThatThrownBy(() -> done(lab.startNode("host09"))).hasMessageContaining("host09");
         NodeAddress address = done(lab.startNode("host02"));
-        EmptyNode newcomer = done(operations.candidate(address));
+        EmptyNode newcomer = done(operations.inspection().candidate(address));
         assertThat(newcomer.host()).isEqualTo("host02");
 
         run(operations, AddNodePlanner.asMaster(picture(operations), newcomer, Optional.empty()));
@@ -315,7 +315,7 @@ class OperationOnLabTest {
     }
 
     private static ClusterPicture picture(Operations operations) {
-        return done(operations.survey(Set.of())).picture();
+        return done(operations.inspection().survey(Set.of())).picture();
     }
 
     private static <T> T done(CompletionStage<T> stage) {

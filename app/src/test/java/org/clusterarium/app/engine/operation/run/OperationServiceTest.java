@@ -66,7 +66,7 @@ class OperationServiceTest {
                 RemoteSession session = open(cluster.addresses().subList(0, 1))) {
             fill(cluster);
             Operations operations = session.operations().orElseThrow();
-            ClusterSurvey survey = done(operations.survey(Set.of(Measure.KEYS)));
+            ClusterSurvey survey = done(operations.inspection().survey(Set.of(Measure.KEYS)));
             assertThat(survey.picture().figures().keys().orElseThrow().total()).isEqualTo(KEYS);
             NodeId second = id(cluster, 1);
             Plan plan = reshard(survey.picture(), id(cluster, 0), second);
@@ -120,11 +120,12 @@ class OperationServiceTest {
             fill(cluster);
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
-            assertThatThrownBy(() -> done(operations.candidate(plain.address())))
+            assertThatThrownBy(() -> done(operations.inspection().candidate(plain.address())))
                     .hasMessageContaining("cluster-enabled");
-            assertThatThrownBy(() -> done(operations.candidate(cluster.server(1).address())))
+            assertThatThrownBy(() -> done(
+                            operations.inspection().candidate(cluster.server(1).address())))
                     .hasMessageContaining("already belongs to a cluster");
-            EmptyNode newcomer = done(operations.candidate(empty.address()));
+            EmptyNode newcomer = done(operations.inspection().candidate(empty.address()));
 
             run(operations, AddNodePlanner.asMaster(picture(operations), newcomer, Optional.empty()));
             assertThat(node(operations, newcomer.id()).isMaster()).isTrue();
@@ -152,7 +153,7 @@ class OperationServiceTest {
                     () -> session.latest().topology().nodes().size() == 4);
 
             // the others refuse it for a minute, and get nothing to give to it before
-            EmptyNode back = done(operations.candidate(empty.address()));
+            EmptyNode back = done(operations.inspection().candidate(empty.address()));
             Plan again = AddNodePlanner.asMaster(picture(operations), back, Optional.of(RebalanceRequest.bySlots()));
             done(operations.start(again, OperationPace.FULL));
             Eventually.isTrue(
@@ -280,7 +281,7 @@ class OperationServiceTest {
     }
 
     private static ClusterPicture picture(Operations operations) {
-        return done(operations.survey(Set.of())).picture();
+        return done(operations.inspection().survey(Set.of())).picture();
     }
 
     private static ClusterNode node(Operations operations, NodeId id) {

@@ -216,7 +216,7 @@ class ServerMoveTest {
     }
 
     private static ClusterPicture picture(Operations operations) {
-        return done(operations.survey(Set.of())).picture();
+        return done(operations.inspection().survey(Set.of())).picture();
     }
 
     private static Plan reshard(Operations operations, MigratingCluster cluster) {

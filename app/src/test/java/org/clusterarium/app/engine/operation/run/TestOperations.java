@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.engine.connect.AuditLog;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.monitor.remote.Connector;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.operation.OperationPace;
@@ -31,7 +31,7 @@ final class TestOperations {
     static RemoteSession open(Path folder, List<NodeAddress> seeds) {
         ConnectionSettings settings = ConnectionSettings.to("test", seeds);
         AuditLog audit = new AuditLog(folder.resolve("audit"), settings, "tester", Clock.systemUTC());
-        return Connector.open(
+        return Sessions.watch(
                 settings, SecretSupplier.NONE, Optional.empty(), Tunnel.NONE, audit, Optional.of(place -> {
                     OperationContext context = new OperationContext(
                             place.gateway().forSteps(), place.secrets(), place.gateway(), folder.resolve("backups"));

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.step.RecordedRun.Disturbance;
-import org.clusterarium.model.check.SnapshotObservation;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -102,7 +102,7 @@ class StepTranscriptsTest {
             ClusterPicture picture = new ClusterPicture(
                     now(),
                     Map.of(),
-                    SnapshotObservation.facts(lab.latest()),
+                    ClusterObservation.serversOf(lab.latest()),
                     SlotFigures.UNKNOWN,
                     Watching.by(lab.latest().sentinels()));
             return SentinelPlanner.failOver(picture, "mymaster", Optional.empty())

@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.session;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,25 +45,25 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open connection to a deployment, and what its nodes answered when they were asked last. All methods block.
+ * An open connection to a deployment without polling, and what its nodes answered when they were asked last. All methods block.
  *
- * @param gateway that the owner of the connection closes
+ * @param gateway sends all commands
  * @param answers of every node that gave one
  * @param troubles of those that did not
  * @param troublesNow the same at any later time, of all servers
  * @param watching the Sentinels, if there are any
  */
-public record Connection(
+public record Session(
         ServerGateway gateway,
         SecretSupplier secrets,
         List<NodeObservation> answers,
         List<Trouble> troubles,
         Supplier<List<Trouble>> troublesNow,
-        SentinelLookup watching) {
+        SentinelLookup watching)
+        implements AutoCloseable {
     /** Nodes need a moment to learn of a change. Only a problem that lasts longer counts. */
     public static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -82,7 +81,7 @@ public record Connection(
     }
 
     /** Asks the same nodes and Sentinels once more. */
-    public Connection again() {
+    public Session again() {
         if (!watching.known().isEmpty()) {
             watching.again();
         }
@@ -90,7 +89,7 @@ public record Connection(
     }
 
     /** Asks the known nodes again, and also these further nodes. */
-    public Connection with(List<NodeAddress> more) {
+    public Session with(List<NodeAddress> more) {
         return of(Stream.of(
                         answers.stream().map(NodeObservation::address),
                         more.stream(),
@@ -102,15 +101,15 @@ public record Connection(
     }
 
     /** Asks another server, and those that it knows. */
-    public Connection at(NodeAddress server) {
+    public Session at(NodeAddress server) {
         return of(List.of(server));
     }
 
     /** Also finds nodes that no longer answer. */
-    private Connection of(List<NodeAddress> nodes) {
+    private Session of(List<NodeAddress> nodes) {
         List<NodeObservation> told = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
         MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
-        return new Connection(
+        return new Session(
                 gateway,
                 secrets,
                 NodeObservation.inGroups(told, watching.known()),
@@ -179,13 +178,6 @@ public record Connection(
         return new OperationContext(gateway.forSteps(), secrets, gateway, folder);
     }
 
-    /** Why nodes do not answer, and what to do, in sentences. */
-    public List<String> troubleTexts() {
-        return troubles.stream()
-                .map(trouble -> new TroubleWords(Locale.ENGLISH).whole(trouble))
-                .toList();
-    }
-
     /** The text with addresses in the place of node ids. */
     public String withAddresses(String text) {
         return answers.isEmpty() ? text : new PlainNames(topology(), List.of()).in(text);
@@ -249,6 +241,12 @@ public record Connection(
                                 !answer.runId().isEmpty() && answer.runId().equals(there.runId()))
                         .findFirst()
                         .flatMap(NodeObservation::id);
+    }
+
+    /** Closes all connections, also those of the sessions that were derived from this one. */
+    @Override
+    public void close() {
+        gateway.close();
     }
 
     /** The Sentinels of a deployment, which are asked only if needed. Blocks. */

@@ -1,54 +1,65 @@
 package org.clusterarium.app.engine.session;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.AuditLog;
+import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.app.engine.connect.ExchangeListener.Listeners;
 import org.clusterarium.app.engine.connect.GatewayOptions;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.RecentCommands;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.poll.SessionWork;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.app.engine.monitor.survey.Survey.MappedSurvey;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.text.ShellText;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.views.words.TroubleWords;
 
-/** Opens the connection of a command: it checks the label PROD, logs in, finds all servers, and explains why none answers. */
-public record ConnectionFactory(Environment environment, Consumer<String> warnings, ConnectionRequest request) {
+/**
+ * Connects to deployments, for the command line, the window and the collector. {@link #open} gives a session that asks only on request; {@link #watch} gives
+ * one that polls.
+ *
+ * @param warnings gets what the user should know although the connection works
+ * @param troubleWords describes why a server does not answer, and the remedy
+ */
+public record Sessions(Environment environment, Consumer<String> warnings, Function<Trouble, String> troubleWords) {
     /**
      * How to connect.
      *
      * @param confirmation typed name of the connection, empty for none
      * @param needsServers false if it is enough that Sentinels answer
      */
-    public record Options(ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {}
+    public record Options(ConnectionMode mode, GatewayLimits limits, String confirmation, boolean needsServers) {
+
+        private static final Options WATCH = new Options(ConnectionMode.OBSERVE, GatewayLimits.REMOTE, "", false);
+    }
 
     /**
-     * The caller closes the gateway of the connection.
+     * Checks the label PROD, logs in and finds all servers. Blocks, and starts no polling. The caller closes the session.
      *
      * @throws IOException with the reason and the way out if no server answers
      * @throws IllegalStateException if the servers are labelled PROD and their name was not typed
      */
-    public Connection open(Options options) throws IOException {
+    public Session open(ConnectionRequest request, Options options) throws IOException {
         ConnectionSettings settings = environment.settings(request);
         ProductionGuard guard = options.mode() == ConnectionMode.OPERATE
                 ? environment.guard(request, settings, options.confirmation())
@@ -59,10 +70,13 @@ public record ConnectionFactory(Environment environment, Consumer<String> warnin
         AuditLog audit = environment.audit(settings);
         NodeTroubles troubles = new NodeTroubles(WallClock::micros);
         SecretSupplier secrets = environment.secrets(request, settings);
-        ServerGateway gateway = gateway(options, settings, secrets, new Listeners(List.of(audit, troubles)));
+        ServerGateway gateway = ServerGateway.forCommandLine(
+                gatewayOptions(settings, options, secrets, environment.tunnel(settings), audit, troubles));
+        gateway.trustOnly(settings.known());
+        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         try {
-            Connection.SentinelLookup sentinels =
-                    new Connection.SentinelLookup(gateway, environment.sentinelSecret(request), settings.seeds());
+            Session.SentinelLookup sentinels =
+                    new Session.SentinelLookup(gateway, environment.sentinelSecret(request), settings.seeds());
             List<NodeAddress> seeds = settings.seeds();
             MappedSurvey survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
             List<Trouble> atFirst = troubles.now();
@@ -76,7 +90,8 @@ public record ConnectionFactory(Environment environment, Consumer<String> warnin
             }
             boolean isEnough = !options.needsServers() && !sentinels.known().isEmpty();
             if (survey.answers().isEmpty() && !isEnough) {
-                throw new IOException(whyNoAnswer(settings, sentinels.known(), atFirst, gateway, secrets));
+                throw new IOException(
+                        new NoAnswerText(settings, gateway, secrets, troubleWords).of(sentinels.known(), atFirst));
             }
             if (guard != null) {
                 Set<String> places = survey.places(seeds);
@@ -91,7 +106,7 @@ public record ConnectionFactory(Environment environment, Consumer<String> warnin
             complainOfGuessed(survey.guessed());
             warnOfOpenPassword(settings, secrets, answers);
             List<NodeAddress> expected = expected(gateway, seeds, survey.unvisited(settings.addressMap()));
-            return new Connection(
+            return new Session(
                     gateway, secrets, answers, survey.missed(troubles.now(), expected), troubles::now, sentinels);
         } catch (IOException | RuntimeException e) {
             gateway.close();
@@ -106,19 +121,59 @@ public record ConnectionFactory(Environment environment, Consumer<String> warnin
         return Stream.concat(seeds.stream(), announced.stream()).toList();
     }
 
-    private ServerGateway gateway(
-            Options options, ConnectionSettings settings, SecretSupplier secrets, Listeners listeners) {
-        ServerGateway gateway = ServerGateway.forCommandLine(new GatewayOptions(
+    /**
+     * Begins to watch servers outside this program, in mode OBSERVE; returns at once, whether they answer or not.
+     *
+     * @param tunnel belongs to the session from now on
+     * @param audit writes down what changes something
+     */
+    public static RemoteSession watch(
+            ConnectionSettings settings, SecretSupplier secrets, Tunnel tunnel, AuditLog audit) {
+        return watch(settings, secrets, Optional.empty(), tunnel, audit, Optional.empty());
+    }
+
+    /**
+     * Begins to watch servers, in a session on which operations can run.
+     *
+     * @param sentinels login of the Sentinels that watch them, if they have one of their own
+     * @param worker makes the work, which the session ends
+     */
+    public static RemoteSession watch(
+            ConnectionSettings settings,
+            SecretSupplier secrets,
+            Optional<NodeSecret> sentinels,
+            Tunnel tunnel,
+            AuditLog audit,
+            Optional<SessionWork.Maker> worker) {
+        RecentCommands log = new RecentCommands(WallClock::micros, cliOptions(settings));
+        NodeTroubles troubles = new NodeTroubles(WallClock::micros);
+        ServerGateway gateway =
+                new ServerGateway(gatewayOptions(settings, Options.WATCH, secrets, tunnel, audit, log, troubles));
+        gateway.trustOnly(settings.known());
+        RemoteSession session = new RemoteSession(
+                settings,
+                gateway,
+                new RemoteSession.Logins(secrets, sentinels),
+                new RemoteSession.GatewayListeners(troubles, log, audit::beforeOperating),
+                worker);
+        session.start();
+        return session;
+    }
+
+    private static GatewayOptions gatewayOptions(
+            ConnectionSettings settings,
+            Options options,
+            SecretSupplier secrets,
+            Tunnel tunnel,
+            ExchangeListener... listeners) {
+        return new GatewayOptions(
                 options.mode(),
                 secrets,
                 options.limits(),
                 settings.tls(),
                 settings.addressMap(),
-                environment.tunnel(settings),
-                listeners));
-        gateway.trustOnly(settings.known());
-        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
-        return gateway;
+                tunnel,
+                new Listeners(List.of(listeners)));
     }
 
     private void warnOfOpenPassword(
@@ -149,49 +204,21 @@ public record ConnectionFactory(Environment environment, Consumer<String> warnin
         }
     }
 
-    /** Explains why a server answers, but does not tell this user what it is. */
-    private static String refusal(ServerGateway gateway, SecretSupplier secrets, NodeAddress seed) {
-        NodeReply told = gateway.forPolling().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
-        if (!(told instanceof NodeReply.Error refused)) {
-            return "No usable answer from " + seed.hostAndPort() + ".";
-        }
-        String user = secrets.secretFor(seed).flatMap(NodeSecret::user).orElse("default");
-        return "No usable answer from " + seed.hostAndPort() + ": " + refused.message()
-                + (refused.code().equals("NOPERM")
-                        ? ". This grants what is needed to look at a cluster: "
-                                + AclRights.grant(user, List.of("cluster|nodes", "info"), true)
-                        : "");
+    /** What redis-cli needs besides host and port. */
+    private static String cliOptions(ConnectionSettings settings) {
+        TlsSettings tls = settings.tls();
+        return Stream.of(
+                        option("--user", settings.user()),
+                        tls.enabled() ? "--tls" : "",
+                        tls.enabled() ? option("--cacert", tls.caFile()) : "",
+                        tls.enabled() ? option("--cert", tls.certificateFile()) : "",
+                        tls.enabled() ? option("--key", tls.keyFile()) : "",
+                        tls.enabled() ? option("--sni", tls.serverName()) : "")
+                .filter(option -> !option.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
-    private String whyNoAnswer(
-            ConnectionSettings settings,
-            SentinelReports sentinels,
-            List<Trouble> troubles,
-            ServerGateway gateway,
-            SecretSupplier secrets) {
-        TroubleWords words = new TroubleWords(Locale.ENGLISH);
-        List<String> lines = new ArrayList<>(troubles.stream().map(words::whole).toList());
-        if (!sentinels.isEmpty()) {
-            String masters = sentinels.describeMasters();
-            lines.addFirst(words.whole(new Trouble(settings.seeds().get(0), TroubleKind.SENTINEL, masters, 0)));
-        }
-        if (lines.isEmpty()) {
-            lines.add(refusal(gateway, secrets, settings.seeds().get(0)));
-        }
-        Optional<NodeSecret> given = secrets.secretFor(settings.seeds().get(0));
-        boolean isMissing = given.filter(login -> login.password().length == 0).isPresent()
-                && troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD);
-        if (isMissing) {
-            lines.add("No password was given for user " + settings.user() + ".");
-        }
-        if (isMissing || troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.PASSWORD_NEEDED)) {
-            lines.add("The password comes from " + Environment.PASSWORD_VARIABLE
-                    + ", --askpass or --pass-file; that of Sentinels from " + Environment.SENTINEL_PASSWORD_VARIABLE
-                    + ".");
-        }
-        if (troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.TLS_WRONG_NAME)) {
-            lines.add("--sni gives the name in the certificate; --tls-skip-name-check accepts any name.");
-        }
-        return String.join(System.lineSeparator(), lines);
+    private static String option(String name, String value) {
+        return value.isEmpty() ? "" : name + " " + ShellText.quoted(value);
     }
 }

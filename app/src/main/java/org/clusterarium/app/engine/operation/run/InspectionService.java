@@ -1,0 +1,144 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
+import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
+import org.clusterarium.app.engine.monitor.survey.OutsideServer;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.backup.BackupScan;
+import org.clusterarium.app.engine.operation.backup.NodeReaders;
+import org.clusterarium.app.engine.operation.preflight.MoveRisks;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.investigate.Investigator;
+import org.clusterarium.model.keyspace.KeyInventory;
+import org.clusterarium.model.keyspace.KeyOrigin;
+import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.observe.MemberViews;
+import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
+import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Reads the servers of one session, each request on a thread of its own.
+ *
+ * @param isOperating whether the session has an operation that is not over
+ */
+record InspectionService(
+        SessionAccess place,
+        OperationContext context,
+        SessionFiles files,
+        BackgroundTasks tasks,
+        BooleanSupplier isOperating)
+        implements Inspection {
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures) {
+        return survey(measures, SurveyProgress.NONE);
+    }
+
+    @Override
+    public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
+        return tasks.submit(() -> files.addTo(place.survey(measures, progress), isOperating.getAsBoolean()));
+    }
+
+    @Override
+    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+        return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), progress));
+    }
+
+    @Override
+    public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
+        return tasks.submit(() -> questions.apply(new NodeInvestigator(
+                new NodeInvestigator.Access(place.gateway(), place.secrets()),
+                place.guide().nodes())));
+    }
+
+    @Override
+    public CompletionStage<KeyInventory> keySpace(KeyOrigin origin, ReadingProgress progress) {
+        KeySpaceReading reading = new KeySpaceReading(progress);
+        return tasks.submit(() -> switch (origin) {
+            case KeyOrigin.Files dumps -> reading.ofFiles(dumps);
+            case KeyOrigin.Servers servers ->
+                reading.ofServers(
+                        servers, place.survey(Set.of(), SurveyProgress.NONE).picture(), place.gateway());
+        });
+    }
+
+    @Override
+    public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
+        return tasks.submit(() -> ConfigurationChange.plan(
+                place.gateway().forPolling(),
+                place.survey(Set.of(), SurveyProgress.NONE).picture(),
+                place.look().stream()
+                        .filter(node -> nodes.contains(node.address().hostAndPort()))
+                        .toList(),
+                // the form offers only nodes that answer
+                any -> true,
+                option,
+                value));
+    }
+
+    @Override
+    public CompletionStage<EmptyNode> candidate(NodeAddress address) {
+        return tasks.submit(() -> {
+            place.gateway().logInAsUsual(address);
+            return newcomers().ask(MergedView.of(MemberViews.of(place.look())), address, place.guide()::hostOf);
+        });
+    }
+
+    @Override
+    public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
+        return tasks.submit(() -> {
+            boolean isMember = place.guide().nodes().stream()
+                    .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
+            // a member keeps its login; the planner refuses it as a source
+            return isMember
+                    ? OutsideServer.databases(place.gateway().forPolling(), source)
+                    : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
+        });
+    }
+
+    @Override
+    public CompletionStage<RestoreFacts> backup(String folder) {
+        return tasks.submit(() -> {
+            BackupScan.Result found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
+            return NodeReaders.ask(place.gateway().forPolling(), MergedView.of(views()), found.content());
+        });
+    }
+
+    /** Questions for servers that are to join the cluster. */
+    JoinCandidates newcomers() {
+        return new JoinCandidates(place.gateway().forPolling(), place.guide().routes(), place.guide()::reachedAt);
+    }
+
+    /**
+     * Asks each node for its view. Blocks.
+     *
+     * @throws RefusedException if no node answers
+     */
+    List<NodeView> views() {
+        List<NodeView> views = MemberViews.of(place.look());
+        if (views.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
+        }
+        return views;
+    }
+}

@@ -1,0 +1,231 @@
+package org.clusterarium.model.check;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * What one server has answered, as checks and planners use it. An empty part was not asked for, or a recording has not kept it. The methods return the
+ * newest value that any part has, and 0 or nothing if no part has one. A check that must tell "zero" from "not asked" reads the part itself.
+ *
+ * @param info its last complete reply to INFO
+ * @param probes the results of the further commands of a survey
+ * @param status the figures of a poll that is newer than {@code info}
+ * @param isClusterDown whether it considers the cluster down, and refuses commands with keys
+ */
+public record ServerState(
+        Optional<NodeInfo> info, Optional<Probes> probes, Optional<NodeStatus> status, boolean isClusterDown) {
+
+    /** The state of a server that was not asked. */
+    public static final ServerState UNKNOWN =
+            new ServerState(Optional.empty(), Optional.empty(), Optional.empty(), false);
+
+    /**
+     * What a survey learns from a server with other commands than INFO.
+     *
+     * @param maxMemoryBytes {@code maxmemory} from CONFIG GET; 0 for no limit, or if the server refuses the command
+     * @param sharesOpenSlots whether SETSLOT at this master reaches its replicas too, as since Valkey 8
+     * @param obstacles all reasons to refuse writes, including those that INFO shows
+     * @param wantedReplicas {@code min-replicas-to-write}; 0 if it is off or unknown
+     * @param hiddenKeys keys that the server holds, but shows in none of its slots; see {@link org.clusterarium.model.parse.KnownDefect#KEYS_HIDDEN}
+     * @param repeatedImport a slot migration to this server that keeps failing
+     */
+    public record Probes(
+            long maxMemoryBytes,
+            boolean sharesOpenSlots,
+            Set<WriteObstacle> obstacles,
+            int wantedReplicas,
+            long hiddenKeys,
+            Optional<RepeatedImport> repeatedImport) {
+
+        public Probes {
+            obstacles = Set.copyOf(obstacles);
+        }
+    }
+
+    /**
+     * A slot migration that a server keeps restarting; see {@link org.clusterarium.model.parse.KnownDefect#IMPORT_REPEATED}.
+     *
+     * @param task the name by which it can be cancelled
+     * @param reason why the last attempt failed, in the words of the server
+     */
+    public record RepeatedImport(String task, SlotSet slots, long attempts, String reason) {}
+
+    /** The state of a server that has only answered INFO. */
+    public static ServerState of(NodeInfo info, boolean isClusterDown) {
+        return new ServerState(Optional.of(info), Optional.empty(), Optional.empty(), isClusterDown);
+    }
+
+    /** The state of a server of which only the figures of a snapshot are known. */
+    public static ServerState of(NodeStatus status) {
+        return UNKNOWN.after(status, false);
+    }
+
+    /** Returns a copy with the results of a survey. */
+    public ServerState with(Probes surveyed) {
+        return new ServerState(info, Optional.of(surveyed), status, isClusterDown);
+    }
+
+    /** Returns a copy with the figures of a later poll. With {@code isClusterUp}, the cluster is known to have come up since. */
+    ServerState after(NodeStatus polled, boolean isClusterUp) {
+        return new ServerState(info, probes, Optional.of(polled), isClusterDown && !isClusterUp);
+    }
+
+    /** Returns the expected state of this server after it has given all its slots away. */
+    public ServerState withoutKeys(NodeId id) {
+        long bytes = usedMemoryBytes();
+        long offset = replicationOffset();
+        return after(
+                new NodeStatus(
+                        id,
+                        ProcessState.RUNNING,
+                        true,
+                        0,
+                        0,
+                        bytes,
+                        0,
+                        offset,
+                        OptionalLong.empty(),
+                        masterLinkUp(),
+                        version(),
+                        false),
+                false);
+    }
+
+    /** The number of keys in all databases. */
+    public long keys() {
+        return newest(NodeStatus::keys, NodeInfo::keys, 0L);
+    }
+
+    public long usedMemoryBytes() {
+        return newest(NodeStatus::usedMemoryBytes, NodeInfo::usedMemoryBytes, 0L);
+    }
+
+    /** The bytes of the replication stream that a master has produced, or a replica has processed. */
+    public long replicationOffset() {
+        return newest(NodeStatus::replicationOffset, NodeInfo::replicationOffset, 0L);
+    }
+
+    /** False only for a replica whose replication link is known to be down. */
+    public boolean masterLinkUp() {
+        return newest(NodeStatus::masterLinkUp, reply -> reply.master() || reply.masterLinkUp(), true);
+    }
+
+    /** Whether this replica is receiving a full sync. */
+    public boolean copying() {
+        return newest(NodeStatus::copying, NodeInfo::synchronising, false);
+    }
+
+    private <T> T newest(Function<NodeStatus, T> ofPoll, Function<NodeInfo, T> ofInfo, T unknown) {
+        return status.map(ofPoll).or(() -> info.map(ofInfo)).orElse(unknown);
+    }
+
+    /** {@code maxmemory}; 0 for no limit. */
+    public long maxMemoryBytes() {
+        return probes.map(Probes::maxMemoryBytes)
+                .or(() -> info.map(NodeInfo::maxMemoryBytes))
+                .orElse(0L);
+    }
+
+    /** Why the server may refuse writes of clients. */
+    public Set<WriteObstacle> obstacles() {
+        Set<WriteObstacle> surveyed = probes.map(Probes::obstacles)
+                .or(() -> info.map(NodeInfo::obstacles))
+                .orElse(Set.of());
+        Set<WriteObstacle> now = EnumSet.noneOf(WriteObstacle.class);
+        now.addAll(status.map(NodeStatus::obstacles).orElse(surveyed));
+        // most servers do not show a pause in INFO, so it counts until the next survey
+        if (surveyed.contains(WriteObstacle.PAUSED)) {
+            now.add(WriteObstacle.PAUSED);
+        }
+        return now;
+    }
+
+    /** Product and version number, such as {@code redis 7.0.15}. */
+    public String version() {
+        return info.map(NodeInfo::version).orElse("");
+    }
+
+    /** The addresses of the replicas that are connected to this server. */
+    public List<NodeAddress> replicas() {
+        return info.map(NodeInfo::replicas).orElse(List.of());
+    }
+
+    /** The current and the previous replication ID. */
+    public Set<String> histories() {
+        return info.map(NodeInfo::histories).orElse(Set.of());
+    }
+
+    /** The counters of full syncs. */
+    public CopyFigures copies() {
+        return info.map(NodeInfo::copies).orElse(CopyFigures.NONE);
+    }
+
+    /** {@code min-replicas-to-write}; 0 if it is off. */
+    public int wantedReplicas() {
+        return probes.map(Probes::wantedReplicas).orElse(0);
+    }
+
+    /** The number of keys that the server holds, but shows in none of its slots. */
+    public long hiddenKeys() {
+        return probes.map(Probes::hiddenKeys).orElse(0L);
+    }
+
+    /** Whether the server has no memory left for more keys. */
+    public boolean isFull() {
+        return maxMemoryBytes() > 0 && usedMemoryBytes() >= maxMemoryBytes();
+    }
+
+    /** Whether at most a tenth of its {@code maxmemory} is free. */
+    public boolean isNearlyFull() {
+        return NodeInfo.isNearlyFull(usedMemoryBytes(), maxMemoryBytes());
+    }
+
+    /** The memory that the server will use when its replication backlog has its full size. */
+    public long bytesWithFullBacklog() {
+        return usedMemoryBytes() + copies().unfilledBacklogBytes();
+    }
+
+    /** Whether this master refuses writes with this value of {@code min-replicas-to-write}. */
+    public boolean lacksReplicas(long wanted) {
+        return info.filter(reply -> reply.goodReplicas() >= 0 && reply.goodReplicas() < wanted)
+                .isPresent();
+    }
+
+    /** Whether the server is older than Redis 7.0, or has not reported its version. Such servers apply more of their limits to replication. */
+    public boolean isBefore7() {
+        return ReportedVersion.named(version())
+                .filter(known -> known.isAtLeast(7, 0) || known.product() == ReportedVersion.Product.CLUSTERARIUM)
+                .isEmpty();
+    }
+
+    /**
+     * Whether this replica has fewer than half of its master's keys, although its link is up. Each key that is still on its way takes at least a byte of
+     * the lag. A replica that was asked later than its master proves nothing, because one command can delete all keys.
+     */
+    public boolean lacksKeysOf(ServerState master) {
+        long lag = master.replicationOffset() - replicationOffset();
+        boolean isCountKnown = !version().isEmpty() && !obstacles().contains(WriteObstacle.LOADING);
+        boolean isInSync = masterLinkUp() && !copying() && replicationOffset() > 0;
+        return isCountKnown && isInSync && lag >= 0 && master.keys() - keys() > lag + keys();
+    }
+
+    /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */
+    public boolean isTooSmallFor(ServerState master) {
+        long limit = maxMemoryBytes();
+        boolean hasLessRoom = master.maxMemoryBytes() == 0 || master.maxMemoryBytes() > limit;
+        return limit > 0 && hasLessRoom && master.usedMemoryBytes() > limit;
+    }
+}
