@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes the AOT caches (JEP 514), one of a start of the window, one of a lab without, one of a command for clusters: the virtual machine writes down what it
- * loaded and linked. Each has its own because classes that are not needed cost time: those of a window a fifth of a second, those of a lab a tenth.
+ * Creates the AOT caches (JEP 514) in training runs: one for the window, one for a headless lab, one for the cluster commands.
+ * Each has its own cache because unneeded classes slow the start: the window's by 0.2 seconds, the lab's by 0.1.
  */
 final class AotTraining {
     /** A run under Wine on a busy machine has taken more than three minutes. */
@@ -20,8 +20,8 @@ final class AotTraining {
     private final Path options;
 
     /**
-     * @param runtime of the image, which must be the one that later reads the cache
-     * @param options file with those of every start: a cache is only good for the options it was made with
+     * @param runtime the Java runtime of the image; the same one must later read the cache
+     * @param options file with the JVM options of every start; a cache is valid only for the options it was created with
      */
     AotTraining(Path runtime, Path options) {
         this.runtime = runtime;
@@ -49,10 +49,10 @@ final class AotTraining {
     }
 
     /**
-     * Trains the commands that are over in a moment, and writes their cache as the build writes that of its own folder.
+     * Trains the short-lived cluster commands and writes their cache, with the same script as the normal build.
      *
      * @param script {@code make-cache}
-     * @param program that is started with the cache
+     * @param program the launcher that will use the cache
      */
     void cluster(Path folder, Path script, Path program, Path cache) throws IOException {
         Path log = log(Files.createDirectories(folder));
@@ -97,7 +97,7 @@ final class AotTraining {
         return folder.resolve("training.log");
     }
 
-    /** A training run opens the window, and so needs something to open it on. */
+    /** The command prefix that runs the training under xvfb on a Linux machine without a display; empty elsewhere. */
     private static List<String> display() {
         boolean linux = TargetSystem.named(System.getProperty("os.name")) == TargetSystem.LINUX;
         boolean announced = System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;

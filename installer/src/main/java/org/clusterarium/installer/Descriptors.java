@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What describes the program to a system: file associations, scripts of its package, the PATH entry of Windows. */
+/** Writes the platform descriptors for jpackage: file associations, package scripts, and the PATH entry on Windows. */
 final class Descriptors {
     /** The kinds of files that the program opens, each described in a file. */
     static final List<String> ASSOCIATIONS = List.of("recording.properties", "plan.properties");

@@ -48,12 +48,12 @@ public final class InstallerMain {
         }
     }
 
-    /** The message of a file system's error is often only the name of the file. */
+    /** Describes an error. For a file system error it adds the type, because the message is often only the file name. */
     private static String reason(IOException e) {
         return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
     }
 
-    /** The steps, in their order. */
+    /** Runs the steps of the installer build in order. */
     private record InstallerBuild(TargetSystem system, Path dist, Path sources, Path output, PrintStream log) {
         void run(String version) throws IOException {
             deleteTree(output);
@@ -109,7 +109,7 @@ public final class InstallerMain {
             }
         }
 
-        /** What jpackage does not put into an image: options for {@code java}, notices, the AOT cache, and the script of the command. */
+        /** Adds what jpackage does not put into an image: options for {@code java}, notices, the AOT caches, and the launcher script. */
         private void complete(ProgramFiles program, Path work) throws IOException {
             Path image = output.resolve(system.image());
             Path appFolder = image.resolve(system.programFolder());
@@ -197,7 +197,7 @@ public final class InstallerMain {
     static final class Checksums {
         private Checksums() {}
 
-        /** Writes the sums of all packages in a folder and tells their sizes. */
+        /** Writes the checksums of all packages in a folder and logs their sizes. */
         static void write(Path folder, PrintStream log) throws IOException {
             List<Path> packages;
             try (Stream<Path> files = Files.list(folder)) {
@@ -252,7 +252,7 @@ public final class InstallerMain {
             }
         }
 
-        /** Windows has none. */
+        /** Copies the POSIX permissions; does nothing on Windows, which has none. */
         private static void copyPermissions(Path from, Path to) throws IOException {
             if (Files.getFileAttributeView(from, PosixFileAttributeView.class) != null) {
                 Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
@@ -262,7 +262,7 @@ public final class InstallerMain {
 
     /** A Java runtime with the program in it, the modules that it reads, and no others. */
     static final class RuntimeImage {
-        /** Looked up as services, so that no module names them: languages of the window, character sets, keys of TLS. */
+        /** JDK modules loaded as services, which no module requires: locale data, character sets, and elliptic curves for TLS. */
         static final List<String> SERVICES = List.of("jdk.localedata", "jdk.charsets", "jdk.crypto.ec");
 
         private RuntimeImage() {}

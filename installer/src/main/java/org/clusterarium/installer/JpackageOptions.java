@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What jpackage is told, for each system; pure, so that the other systems' options can be checked on this one. */
+/** Builds the jpackage options for each system. It has no side effects, so the options of every system can be tested on any machine. */
 final class JpackageOptions {
     static final String MAIN = "org.clusterarium.app/org.clusterarium.app.cli.Main";
     static final String VENDOR = "The Clusterarium project";
@@ -74,7 +74,7 @@ final class JpackageOptions {
         }
     }
 
-    /** The msi deletes its whole folder when it is removed. So users cannot choose the folder, and it is not the default, which holds their journals. */
+    /** Adds the Windows options. Uninstalling the msi deletes its whole folder, so the folder is fixed and differs from the default, which holds the user's journals. */
     private void windows(List<String> options) {
         associations(options);
         options.addAll(List.of("--win-per-user-install", "--win-menu", "--win-shortcut-prompt"));
@@ -90,7 +90,7 @@ final class JpackageOptions {
         option(options, "--install-dir", "/opt");
         option(options, "--resource-dir", layout.descriptors());
         if (type.equals("deb")) {
-            // a package must name one; there is no address yet that is read
+            // a deb must name a maintainer, and the project has no mail address yet
             option(options, "--linux-deb-maintainer", "nobody@clusterarium.invalid");
         } else {
             option(options, "--linux-package-deps", "gtk3");

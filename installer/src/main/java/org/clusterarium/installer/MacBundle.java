@@ -27,7 +27,7 @@ record MacBundle(Path image) {
         }
     }
 
-    /** Nothing may change the bundle after it is signed. ditto keeps its symbolic links, which the signature covers. */
+    /** The commands to run, in order. Nothing may change the bundle after signing; ditto keeps the symbolic links that the signature covers. */
     List<List<String>> commands(String release, Path zip) {
         String bundle = image.toString();
         String info = image.resolve("Contents", "Info.plist").toString();

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives jars that are modules by name only a descriptor, because jlink links no others: all packages open and exported, what jdeps sees
- * required, the services of their {@code META-INF} provided. So the whole program becomes part of the runtime, which can be moved: an
- * AOT cache made of modules on a path is only valid where it was made (AOTClassLocationConfig::validate).
+ * Adds a module descriptor to each automatic module, because jlink accepts only explicit modules.
+ * The descriptor opens and exports all packages, requires what jdeps finds, and provides the services in {@code META-INF}.
+ * This makes the whole program part of a relocatable runtime. An AOT cache for a module path is valid only where it was created (AOTClassLocationConfig::validate).
  */
 final class ModuleNaming {
     private static final String DESCRIPTOR = "module-info.class";
@@ -40,7 +40,7 @@ final class ModuleNaming {
         this.modules = modules;
     }
 
-    /** Names of all modules in the folder, in alphabetical order, after the last nameless one got its descriptor. */
+    /** Adds the missing descriptors and returns the names of all modules in the folder, in alphabetical order. */
     Set<String> complete() throws IOException {
         for (ModuleReference module : ModuleFinder.of(modules).findAll()) {
             if (module.descriptor().isAutomatic()) {
@@ -70,7 +70,7 @@ final class ModuleNaming {
         }
     }
 
-    /** Lines of {@code jdeps -s} read {@code file.jar -> other.jar} or {@code file.jar -> module.of.the.jdk}. */
+    /** The modules that a jar requires, parsed from {@code jdeps -s}: {@code file.jar -> other.jar} or {@code file.jar -> module.of.the.jdk}. */
     private Set<String> required(Path jar) throws IOException {
         Map<String, String> names = new TreeMap<>();
         for (ModuleReference module : ModuleFinder.of(modules).findAll()) {
@@ -100,7 +100,7 @@ final class ModuleNaming {
         return required;
     }
 
-    /** jdeps names jars by their paths. */
+    /** The file name of a path; jdeps names jars by their paths. */
     private static String lastPart(String path) {
         return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
     }
@@ -109,7 +109,7 @@ final class ModuleNaming {
         return Path.of(module.location().orElseThrow()).getFileName().toString();
     }
 
-    /** A service of a library that is not there is left out. */
+    /** Whether the service's package is in one of our jars or in the JDK. Other services are left out. */
     private boolean present(ModuleDescriptor.Provides service) {
         String type = service.service();
         String packageName = type.substring(0, type.lastIndexOf('.'));

@@ -15,10 +15,10 @@ final class ProgramFiles {
     /** Name of the window's AOT cache in the launcher's {@code $APPDIR}. */
     static final String CACHE = "clusterarium.aot";
 
-    /** The one of labs and simulations without a window, beside it. */
+    /** Name of the AOT cache for headless labs and simulations, in the same folder. */
     static final String COMMANDS_CACHE = "commands.aot";
 
-    /** The one of commands for clusters and Sentinels, and the options that go with it. */
+    /** Name of the AOT cache for the cluster and Sentinel commands; the next constant names its options file. */
     static final String CLUSTER_CACHE = "cluster.aot";
 
     static final String CACHED_OPTIONS = "cached.options";
@@ -26,7 +26,7 @@ final class ProgramFiles {
     /** Options of every start, as a file that {@code java} reads; beside the cache. */
     static final String OPTIONS = "java.options";
 
-    /** Licences of the libraries for people, and the same as an SBOM for programs. */
+    /** Folder with the licences of the libraries, as text and as an SBOM. */
     static final String LEGAL_FOLDER = "legal";
 
     private static final String APPDIR = "$APPDIR";
@@ -49,7 +49,7 @@ final class ProgramFiles {
         this.modules = modules;
     }
 
-    /** Copies the jars that hold something. */
+    /** Copies all jars except the empty ones. */
     void copy() throws IOException {
         Files.createDirectories(modules);
         for (Path jar : jars(dist.resolve("lib"))) {
@@ -105,8 +105,8 @@ final class ProgramFiles {
     }
 
     /**
-     * Takes the native libraries of JavaFX out of its jars. It looks for them beside those of the runtime first, and would otherwise leave
-     * copies in the user's home that no uninstaller finds.
+     * Moves the native libraries of JavaFX out of its jars, to go beside those of the runtime, where JavaFX looks first.
+     * Otherwise it would extract copies into the user's home, which no uninstaller removes.
      */
     void moveNativeLibraries(Path folder) throws IOException {
         Files.createDirectories(folder);

@@ -1,6 +1,6 @@
 /**
- * Makes the installers: a trimmed runtime, the program, its icon, its AOT cache, and what each system's package wants to know. Outside
- * the module graph of the program, on the class path: the icon's libraries are no modules, and nothing of this is shipped.
+ * Builds the installers: a trimmed runtime, the program, its icon, its AOT caches, and the metadata for each system's package.
+ * This code runs on the class path, outside the program's module graph: the icon libraries are not modules, and none of it is shipped.
  */
 @org.jspecify.annotations.NullMarked
 package org.clusterarium.installer;

@@ -84,7 +84,7 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** Dark in English, light in Chinese. */
+    /** Two variants of a picture: dark in English, light in Chinese. */
     private static List<Picture> twoLooks(String name, Scene scene) {
         return List.of(
                 Picture.of(name, scene, Theme.DARK, Locale.ENGLISH),

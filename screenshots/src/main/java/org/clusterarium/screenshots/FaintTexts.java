@@ -16,11 +16,11 @@ import javafx.scene.text.Text;
 import org.clusterarium.views.theme.Contrast;
 
 /**
- * Texts of a window that are hard to read: with less contrast to what is behind them than WCAG asks for. Those of controls that are switched off are
- * exempt there and here; of words painted on a canvas ThemeTokensTest and NodePainterTest look at the colours.
+ * Finds texts in a window with less contrast than WCAG requires. Disabled controls are exempt, as in WCAG. ThemeTokensTest and NodePainterTest check text painted on
+ * a canvas.
  */
 final class FaintTexts {
-    /** From here on text counts as large, pixels. */
+    /** The font size in pixels from which text counts as large. */
     private static final double LARGE = 24;
 
     private final WritableImage image;
@@ -31,7 +31,7 @@ final class FaintTexts {
     }
 
     /**
-     * Each with its contrast. On the window's thread.
+     * Lists the faint texts, each with its contrast. Call it on the JavaFX thread.
      *
      * @param image of the whole scene, as it is now
      */
@@ -80,7 +80,7 @@ final class FaintTexts {
                 Math.max(0, Math.min(one.getMaxY(), other.getMaxY()) - y));
     }
 
-    /** Icons are letters of a font too, in a place that Unicode leaves free. */
+    /** Whether the text has more than blanks and icons. Icons are font glyphs in Unicode's private use area. */
     private static boolean hasWords(String text) {
         return text.codePoints()
                 .anyMatch(c -> !Character.isWhitespace(c) && Character.getType(c) != Character.PRIVATE_USE);
@@ -100,7 +100,7 @@ final class FaintTexts {
         });
     }
 
-    /** What is behind a text takes more of its place than its letters. */
+    /** Counts the pixels of each colour in an area. The most frequent colour is the background. */
     private Map<Color, Integer> colours(Bounds place) {
         PixelReader pixels = image.getPixelReader();
         Map<Color, Integer> colours = new HashMap<>();

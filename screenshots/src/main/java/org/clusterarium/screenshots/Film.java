@@ -40,8 +40,8 @@ import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.topology.TopologyView;
 
 /**
- * The moving picture of the README: a mouse works in the real window, on a simulation whose clock goes on by the same step before each frame. It drags
- * slots, kills a host, and repairs the lab.
+ * Records the animated GIF of the README. A robot mouse drags slots, kills a host and repairs the lab in the real window. The simulation advances by a fixed step
+ * per frame.
  */
 final class Film {
     static final String FILE_NAME = "failover.gif";
@@ -49,7 +49,7 @@ final class Film {
     private static final LabOptions SHAPE = new LabOptions(3, 3, 1, 7000, 3_000);
     private static final long FRAME_MICROS = 150_000;
     private static final int FRAME_CENTIS = 15;
-    /** The last frame stands long enough to be read. */
+    /** The last frame stays long enough to be read. */
     private static final int LAST_CENTIS = 400;
 
     private static final int MAX_FRAMES = 600;
@@ -69,7 +69,7 @@ final class Film {
         mouse = painter.ask(view -> new Robot());
     }
 
-    /** Plays it once and writes it down. */
+    /** Plays the scene once and writes the GIF into the folder. */
     static void shoot(Path folder) throws IOException {
         try (SimulatedSession session =
                 SimulatedSession.start(new VirtualLab.Options("three hosts", SHAPE, 42), OperationService::onLab)) {
@@ -187,7 +187,7 @@ final class Film {
         }
     }
 
-    /** A picture of a window does not show the mouse. */
+    /** Draws the mouse pointer, which a window snapshot does not include. */
     private static void drawPointer(BufferedImage image, Point2D at) {
         Polygon arrow = new Polygon(new int[] {0, 0, 5, 9, 12, 8, 15}, new int[] {0, 21, 16, 24, 22, 15, 15}, 7);
         Graphics2D graphics = image.createGraphics();

@@ -18,15 +18,15 @@ import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** The real window on JavaFX's headless platform, and pictures of it. */
+/** Opens the real window on JavaFX's headless platform and takes screenshots of it. */
 final class Painter implements AutoCloseable {
     /** The timeout of one step; a machine with much else to do takes long for the first window. */
     private static final long TIMEOUT_SECONDS = 120;
-    /** So many equal pictures in a row, one per pulse of JavaFX, and nothing moves any more. */
+    /** The window counts as still after this many equal pictures in a row, one per JavaFX pulse. */
     private static final int STILL = 3;
 
     private static final int MAX_PULSES = 200;
-    /** The window looks closer at a deployment after a while: pictures show it with all answers. */
+    /** The window surveys a deployment only after a while. Pictures are taken after this time, so that they show the results. */
     private static final long SETTLING_MICROS = 5_000_000;
 
     private final Picture picture;
@@ -44,7 +44,7 @@ final class Painter implements AutoCloseable {
         await(Toolkit.STARTED);
     }
 
-    /** Starts when it is first asked for. */
+    /** Starts JavaFX lazily, on first access. */
     private static final class Toolkit {
         static final CompletableFuture<Void> STARTED = start();
 
@@ -57,9 +57,9 @@ final class Painter implements AutoCloseable {
     }
 
     /**
-     * A picture of the catalogue.
+     * Renders a picture of the catalogue.
      *
-     * @throws IllegalStateException if something moves for ever, or a text has too little contrast
+     * @throws IllegalStateException if the window never stops moving, or a text has too little contrast
      */
     static WritableImage paint(Picture picture) {
         try (Painter painter = open(picture)) {
@@ -98,7 +98,7 @@ final class Painter implements AutoCloseable {
         return onFx(() -> question.apply(view));
     }
 
-    /** What the window shows so many microseconds later, whether anything moves or not. */
+    /** Advances the window by this many microseconds and takes a picture, even if something still moves. */
     WritableImage after(long micros) {
         onFx(() -> {
             view.renderFrame(micros);
@@ -130,12 +130,12 @@ final class Painter implements AutoCloseable {
                 () -> view.lookupAll(selector).stream().filter(Node::isVisible).count());
     }
 
-    /** As {@link FaintTexts}, of a picture taken now. */
+    /** The texts with too little contrast in a picture that was just taken; see {@link FaintTexts}. */
     List<String> faintTexts(WritableImage now) {
         return onFx(() -> FaintTexts.in(view, now));
     }
 
-    /** The window makes plans beside its own thread. */
+    /** Waits for the plans that the window computes in the background. */
     private static void awaitPlanning() {
         if (!ForkJoinPool.commonPool().awaitQuiescence(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("A plan is being made for ever");

@@ -11,7 +11,9 @@ public final class ScreenshotsMain {
     private ScreenshotsMain() {}
 
     /**
-     * @param arguments the folder that gets the pictures, and the beginnings of the names of those wanted; without one all are drawn
+     * Draws the pictures.
+     *
+     * @param arguments the output folder, then name prefixes of the pictures to draw; without a prefix all are drawn
      */
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);

@@ -63,11 +63,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         description = {"See, operate and break Redis® and Valkey clusters.", "Without a command, it opens the window."})
 public final class ClusterariumCommand extends BaseCommand implements BaseCommand.Root {
-    /** What a command line begins with, unless it opens the window. */
+    /** Names of the top-level commands and command groups. */
     private static final List<String> GROUPS =
             List.of("cluster", "sentinel", "keys", "migrate", "watch", "incident", "lab", "sim");
 
-    /** Commands that describe all others. */
+    /** Commands that need the whole command tree, because they describe all other commands. */
     private static final Set<String> NEED_ALL = Set.of("help", "completion", "shell-files");
 
     private final Environment given;
@@ -147,7 +147,11 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
         };
     }
 
-    /** @param commands of the group, in the order of its help */
+    /**
+     * Builds a command group. If the arguments name one subcommand, only that one is built.
+     *
+     * @param commands names of the subcommands, separated by spaces, in the order of the help
+     */
     private static CommandSpec group(String group, String commands, List<String> words, String... description) {
         CommandSpec spec = CommandSpec.create().name(group).mixinStandardHelpOptions(true);
         spec.usageMessage().description(description).synopsisSubcommandLabel("COMMAND");
@@ -232,7 +236,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
     }
 
     private NodeAddress server(String text) {
-        // anything could be the name of a host: only with its port it is meant as one
+        // any text could be a host name, so only HOST:PORT counts as a server
         if (text.matches(".*[^/:]:[0-9]+")) {
             return checked(() -> SeedText.parse(text).seeds()).getFirst();
         }
@@ -245,7 +249,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             super(command, colours);
         }
 
-        /** With all options it would fill the first screen. */
+        /** Returns the short synopsis: with all options it would fill the first screen. */
         @Override
         public String synopsis(int headingLength) {
             return abbreviatedSynopsis();

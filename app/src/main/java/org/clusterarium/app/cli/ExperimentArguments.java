@@ -7,8 +7,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * What a command of an experiment may say. Strangers write experiments, so this is an allow-list: commands and options of later versions are refused until they are
- * named here. None of them names a file, a folder, a certificate, a password, another way to a server, or a saved connection.
+ * Allow-list of the commands and options that experiments may use, because experiment files are untrusted. New commands and options are refused until they are
+ * listed here. None of them names a file, folder, certificate, password, other route to a server, or saved connection.
  */
 public final class ExperimentArguments {
     private static final Set<String> COMMANDS = Set.of(
@@ -82,7 +82,7 @@ public final class ExperimentArguments {
 
     private ExperimentArguments() {}
 
-    /** Lets the command line take nothing else, and read no arguments from files. */
+    /** Makes the command line refuse everything outside the allow-list, and turns off argument files. */
     public static CommandLine restrict(CommandLine line) {
         return line.setExpandAtFiles(false).setExecutionStrategy(parsed -> {
             requirePermitted(parsed, "");

@@ -25,13 +25,10 @@ import org.clusterarium.app.launch.WindowLauncher;
 
 /** Where the program starts: without an argument the window, otherwise the command line. */
 public final class Main {
-    /**
-     * Commands that leave nothing to tidy up when they have returned. System.exit would look through all libraries for a logger, which takes them a sixth of
-     * their time.
-     */
+    /** Short commands that need no cleanup, so they end with Runtime.halt. System.exit would search all libraries for a logger, which takes a sixth of their run time. */
     private static final Set<String> BRIEF = Set.of("cluster", "sentinel", "keys");
 
-    /** In the words of Unix, and of an English Windows. */
+    /** Error messages for a broken pipe on Unix and on an English Windows. */
     private static final Set<String> BROKEN_PIPE =
             Set.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
 
@@ -61,7 +58,7 @@ public final class Main {
         System.exit(exitCode);
     }
 
-    /** Whether a signal already ends the process. Then its hooks are at work, and it has an exit code of its own. */
+    /** Whether a signal is already shutting down the JVM. Then the shutdown hooks are running, and the signal decides the exit code. */
     private static boolean isEnding() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
@@ -71,7 +68,7 @@ public final class Main {
         }
     }
 
-    /** The exit status: a result that did not get through, to a full disk for example, is none. */
+    /** Returns the exit code: the status, but at least 1 if the output could not be written, for example to a full disk. */
     static int written(int status, PrintStream out, PrintStream err) {
         if (!out.checkError() || isReaderGone()) {
             return status;
@@ -80,7 +77,7 @@ public final class Main {
         return Math.max(status, 1);
     }
 
-    /** Whether the next program of a pipe has read enough, as {@code head -1} does: that is no mistake. */
+    /** Whether the next program of a pipe has closed it, as {@code head -1} does. That is not an error. */
     private static boolean isReaderGone() {
         // closing it would close the output of the process
         @SuppressWarnings("resource")
@@ -93,7 +90,7 @@ public final class Main {
         }
     }
 
-    /** {@code --json} may also stand in front of the command that it is meant for. */
+    /** Moves a leading {@code --json} to the end, so that it can also be typed before the command. */
     private static String[] inOrder(String[] words) {
         if (words.length < 2 || !words[0].equals("--json")) {
             return words;
@@ -127,7 +124,7 @@ public final class Main {
                 Files.getLastModifiedTime(Path.of("."));
                 new MessageFormat("{0} {0,choice,0#a|1<b}", Locale.ENGLISH).format(new Object[] {1.5});
             } catch (IOException e) {
-                // the command will meet the same problem, and tell it
+                // the command will meet the same problem and report it
             }
         }
     }

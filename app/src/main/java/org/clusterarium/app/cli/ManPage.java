@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The manual page of a command, for {@code man}. picocli's generator writes AsciiDoc, which needs a converter of 60 MB. */
 record ManPage(CommandLine command, String version) {
-    /** Such as {@code clusterarium-cluster-check}: how {@code man} finds pages of commands below others. */
+    /** The name of the page, such as {@code clusterarium-cluster-check}. {@code man} expects this form for subcommands. */
     String name() {
         return command.getCommandSpec().qualifiedName("-");
     }
@@ -82,7 +82,7 @@ record ManPage(CommandLine command, String version) {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Without picocli's markup and placeholders. */
+    /** Returns the lines of a description without picocli's markup and placeholders. */
     private static List<String> lines(String... description) {
         return Arrays.stream(description)
                 .map(line -> Ansi.OFF.string(line.replace("%%", "%")))

@@ -87,7 +87,7 @@ final class ProgramCommands {
         }
     }
 
-    /** What packages install beside the program: written by the build. */
+    /** Writes the man pages and completion scripts that packages install. The build runs this command. */
     @Command(name = "shell-files", hidden = true, description = "Writes man pages and completion scripts to a folder.")
     static final class ShellFiles implements Callable<Integer> {
         @Spec
@@ -121,7 +121,7 @@ final class ProgramCommands {
         }
     }
 
-    /** All of them are few and small, but a command of a group is started so often that it goes without. */
+    /** Adds these commands. They are left out when the arguments name a command group, to save startup time. */
     static void addTo(CommandLine program) {
         program.addSubcommand(new Explanation())
                 .addSubcommand(new Version())

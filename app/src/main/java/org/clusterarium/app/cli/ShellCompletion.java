@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Scripts by which shells complete commands and options. */
+/** The shells that have a completion script for commands and options. */
 enum ShellCompletion {
     BASH("clusterarium") {
         @Override
@@ -18,7 +18,7 @@ enum ShellCompletion {
             return AutoComplete.bash(program.getCommandName(), program).replace(begin, begin + SKIP_HELP);
         }
     },
-    /** The script for bash prepares zsh for itself. */
+    /** Uses the bash script, which also sets up zsh for bash completion. */
     ZSH("_clusterarium") {
         @Override
         String script(CommandLine program) {
@@ -42,7 +42,7 @@ enum ShellCompletion {
         }
     };
 
-    /** After {@code help} the same words follow as without it. */
+    /** Bash code that skips the word {@code help}, so that commands after it are completed as usual. */
     private static final String SKIP_HELP = """
               if [ "${COMP_WORDS[1]}" = help ] && [ "$COMP_CWORD" -gt 1 ]; then
                 COMP_WORDS=("${COMP_WORDS[0]}" "${COMP_WORDS[@]:2}")
@@ -62,17 +62,19 @@ enum ShellCompletion {
         return fileName;
     }
 
-    /** What a user loads into a running shell. */
+    /** Returns the script that a user loads into a running shell. */
     abstract String script(CommandLine program);
 
-    /** What the shell finds by itself, in a folder of its own. */
+    /** Returns the content of the file that the shell loads automatically from its completion folder. */
     String file(CommandLine program) {
         return script(program);
     }
 
     /**
-     * @param here condition under which the words of this command are typed
-     * @param typed condition that this command was typed, for those below it; empty for the program itself
+     * Adds the fish completions of a command and its subcommands.
+     *
+     * @param here fish condition under which the options and subcommands of this command are offered
+     * @param typed fish condition that this command was typed, used as prefix for its subcommands; empty for the program itself
      */
     private static void addFish(CommandLine command, String here, String typed, List<String> lines) {
         CommandSpec spec = command.getCommandSpec();
@@ -110,7 +112,7 @@ enum ShellCompletion {
                 .collect(Collectors.joining());
     }
 
-    /** The first line is enough for a list. */
+    /** Returns the fish description option, with only the first line of the description. */
     private static String description(String... lines) {
         return lines.length == 0 ? "" : " -d '" + lines[0].replace("%%", "%").replace("'", "\\'") + "'";
     }

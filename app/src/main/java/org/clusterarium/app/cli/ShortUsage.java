@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what was typed wrongly where it is seen: the list of all options would push it off the screen. */
+/** Prints a usage error with suggestions or a short synopsis. The list of all options would push the error off the screen. */
 final class ShortUsage implements IParameterExceptionHandler {
     private static final Pattern LONG_NAME = Pattern.compile("--cluster-([a-z-]+)");
 
@@ -33,7 +33,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
-    /** The first word may be a server or a file, so picocli takes {@code clster check} for a wrong {@code check}. */
+    /** Blames the first word for an unknown command. That word may be a server or file, so picocli would blame {@code check} in {@code clster check}. */
     private static ParameterException first(ParameterException mistake, String... arguments) {
         boolean isFirst = mistake.getCommandLine().getParent() == null
                 && unknownCommand(mistake).isPresent()
@@ -41,7 +41,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         return isFirst ? new UnmatchedArgumentException(mistake.getCommandLine(), List.of(arguments[0])) : mistake;
     }
 
-    /** picocli names the most similar command, even if it is not similar at all. */
+    /** Prints "Did you mean" only for likely typos: picocli also suggests commands that are not similar. Returns false if the synopsis is needed. */
     private static boolean printSuggestions(ParameterException mistake, PrintWriter err) {
         Optional<String> unknown = unknownCommand(mistake);
         if (unknown.isEmpty()) {
@@ -58,7 +58,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         return true;
     }
 
-    /** Whether a third of the letters at most is wrong, missing or too much. */
+    /** Whether the edit distance is at most a third of the name's length, or 1 for short names. */
     private static boolean isTypo(String typed, String name) {
         int[] before = IntStream.rangeClosed(0, name.length()).toArray();
         for (int i = 1; i <= typed.length(); i++) {
@@ -73,7 +73,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         return before[name.length()] <= Math.max(1, name.length() / 3);
     }
 
-    /** What stands where a command is expected. */
+    /** Returns the unknown word that was typed where a command is expected, if that is the error. */
     private static Optional<String> unknownCommand(ParameterException mistake) {
         return !mistake.getCommandLine().getSubcommands().isEmpty()
                         && mistake instanceof UnmatchedArgumentException unmatched
@@ -82,7 +82,7 @@ final class ShortUsage implements IParameterExceptionHandler {
                 : Optional.empty();
     }
 
-    /** Names options as the usage does: of several names picocli takes the longest, which is redis-cli's. */
+    /** Returns the error message with option names as in the usage. Of several names, picocli would print the longest, which is redis-cli's. */
     private static String message(ParameterException mistake) {
         CommandSpec command = mistake.getCommandLine().getCommandSpec();
         Optional<String> unknown = unknownCommand(mistake);

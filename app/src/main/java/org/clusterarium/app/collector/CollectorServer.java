@@ -16,8 +16,8 @@ import org.clusterarium.model.history.History;
 import org.clusterarium.model.text.MalformedTextException;
 
 /**
- * What {@code clusterarium watch} serves over HTTP. Every client that reaches the port can read {@code /metrics}. The history is only for clients on the
- * same machine, and so for SSH tunnels. Nothing can be changed here.
+ * The HTTP server of {@code clusterarium watch}; read-only. Every client that reaches the port can read {@code /metrics}. Only clients on the same machine,
+ * including SSH tunnels, can read the history.
  */
 public final class CollectorServer implements AutoCloseable {
     private static final int LONGEST_REQUEST = 16_384;
@@ -44,7 +44,7 @@ public final class CollectorServer implements AutoCloseable {
         server.start();
     }
 
-    /** With the port that the system chose, if 0 was asked for. */
+    /** Returns the bound address, with the port that the system chose if port 0 was requested. */
     public InetSocketAddress address() {
         return server.getAddress();
     }
@@ -64,7 +64,7 @@ public final class CollectorServer implements AutoCloseable {
         }
     }
 
-    /** A web page in a local browser comes from the same machine, but names another host or an origin. */
+    /** Whether the request comes from a local program. Web pages in a local browser are rejected: they send another Host header, or an Origin header. */
     private static boolean isLocal(HttpExchange exchange) {
         String host = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Host"), "");
         return exchange.getRemoteAddress().getAddress().isLoopbackAddress()

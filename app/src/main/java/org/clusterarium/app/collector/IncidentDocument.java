@@ -31,7 +31,7 @@ public record IncidentDocument(
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Such as {@code 20261225-015416}. */
+    /** Returns the id of the incident, such as {@code 20261225-015416}. */
     public static String id(Incident incident) {
         return ID.format(instant(incident.startMicros()));
     }

@@ -17,9 +17,9 @@ public final class MetricsText {
     private final Map<String, StringBuilder> families = new LinkedHashMap<>();
 
     /**
-     * Adds a deployment.
+     * Adds the metrics of a deployment.
      *
-     * @param readings what its servers say now; those that do not answer are missing
+     * @param readings the current metrics of each server; servers that do not answer are missing
      */
     public void add(DeploymentStatus status, Map<NodeId, Map<Metric, Double>> readings) {
         String deployment = label("deployment", status.name());
@@ -34,7 +34,7 @@ public final class MetricsText {
                         .filter(one -> one.endMicros().isEmpty())
                         .count());
         DeploymentSnapshot now = status.snapshot();
-        // a node that came back with a new id shares its address with its dead self for a while
+        // a node that came back with a new id shares its address with its old entry for a while
         Map<String, ClusterNode> nodes = new LinkedHashMap<>();
         now.topology()
                 .nodes()

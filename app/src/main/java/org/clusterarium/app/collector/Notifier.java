@@ -22,9 +22,9 @@ import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.views.words.IncidentWords;
 
-/** Sends notifications to the desktop, a webhook and a command. Each way has its own queue, so a dead webhook delays nothing else. */
+/** Sends notifications to the desktop, a webhook and a command. Each channel has its own queue, so a dead webhook delays nothing else. */
 public final class Notifier implements AutoCloseable {
-    /** Before the second and each further try of a webhook. The network that failed for the servers may have failed for it, too. */
+    /** Delays before the retries of a webhook. The network failure that hit the servers may affect the webhook too. */
     public static final List<Duration> RETRIES =
             Stream.of(2, 10, 30, 60, 180).map(Duration::ofSeconds).toList();
 
@@ -38,16 +38,16 @@ public final class Notifier implements AutoCloseable {
     private final ExecutorService webhook = queue();
     private final ExecutorService command = queue();
 
-    /** Sends on one way. */
+    /** Sends a notification on one channel. */
     @FunctionalInterface
     private interface Delivery {
         void run() throws IOException, InterruptedException;
     }
 
     /**
-     * @param words in the language of the moment
-     * @param retries pauses between the tries of a webhook
-     * @param complain is told on another thread what did not arrive
+     * @param words supplies the texts in the current language
+     * @param retries delays between the attempts of a webhook
+     * @param complain receives a message, on another thread, for each failed delivery
      */
     public Notifier(Supplier<IncidentWords> words, List<Duration> retries, Consumer<String> complain) {
         this.words = words;
@@ -64,7 +64,7 @@ public final class Notifier implements AutoCloseable {
         deliver(news, channels, retries).forEach(result -> result.thenAccept(problem -> problem.ifPresent(complain)));
     }
 
-    /** Sends a test once on each way. The result says what did not arrive. */
+    /** Sends a test notification on each channel, without retries. The result lists the failed deliveries. */
     public CompletionStage<List<String>> test(Notifications.Channels channels) {
         List<CompletableFuture<Optional<String>>> results =
                 deliver(Notification.test(WallClock.micros()), channels, List.of());
@@ -132,7 +132,7 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** What is still waiting is dropped. */
+    /** Stops the queues. Notifications that are still waiting are dropped. */
     @Override
     public void close() {
         Stream.of(desktop, webhook, command).forEach(ExecutorService::shutdownNow);

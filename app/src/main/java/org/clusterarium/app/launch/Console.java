@@ -70,7 +70,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
         return 1;
     }
 
-    /** Scripts that ask for JSON get a document in every case. */
+    /** Writes the failure as a JSON document if JSON was requested, so that scripts always get one. */
     public void writeFailure(String why) {
         tell(() -> new Document(false, why), () -> {});
     }
@@ -147,7 +147,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
                     .replaceAll(mark -> "\u001b[1;" + COLOURS.get(mark.group(1)) + "m" + mark.group() + "\u001b[0m");
         }
 
-        /** All text comes this way. It has passed the {@link ReplacingWriter} before. */
+        /** Colours the start of a line. All text arrives through this method, after passing the {@link ReplacingWriter}. */
         @Override
         public void write(String text, int from, int length) {
             String part = text.substring(from, from + length);

@@ -3,7 +3,7 @@ package org.clusterarium.app.launch;
 import java.nio.file.Path;
 import org.clusterarium.app.engine.storage.RecordingStore;
 
-/** What the window saves and opens; the name in small letters is the first part of its texts. */
+/** The kinds of files that the window saves and opens. The lower-case name is the prefix of a kind's message keys. */
 public enum FileKind {
     RECORDING(RecordingStore.SUFFIX),
     PLAN(".clusterarium-plan"),
@@ -30,7 +30,7 @@ public enum FileKind {
         return suffix;
     }
 
-    /** What a dialog shows. Logs have no fixed suffix. */
+    /** The glob pattern for a file dialog. Logs have no fixed suffix. */
     public String pattern() {
         return this == LOG ? "*" : "*" + suffix;
     }

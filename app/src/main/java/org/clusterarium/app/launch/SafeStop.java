@@ -5,12 +5,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import sun.misc.Signal;
 
-/** Ctrl-C and SIGTERM ask for a stop. The process ends when it has been made, or after some seconds without it. A second Ctrl-C ends it at once. */
+/** Turns Ctrl-C and SIGTERM into a request to stop. The process exits once the stop is complete, or after a timeout. A second Ctrl-C ends it at once. */
 public final class SafeStop implements AutoCloseable {
-    /** With what a process takes to end besides, less than 5 s. */
+    /** Chosen so that the process exits within 5 s in total. */
     static final Duration TIMEOUT = Duration.ofMillis(4_500);
 
-    /** As shells have it for a process that a SIGINT has ended. */
+    /** The exit code that shells use for a process ended by SIGINT. */
     private static final int INTERRUPTED = 130;
 
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -19,8 +19,8 @@ public final class SafeStop implements AutoCloseable {
     private final Thread hook;
 
     /**
-     * @param stop asks for the stop; called at most once
-     * @param wayOn what a person reads if the stop is not made in time: what may be half done, and how to go on
+     * @param stop requests the stop; called at most once
+     * @param wayOn message shown if the stop times out: what may be half done, and how to continue
      */
     public SafeStop(Runnable stop, String wayOn) {
         this(stop, wayOn, TIMEOUT);
@@ -35,7 +35,7 @@ public final class SafeStop implements AutoCloseable {
     }
 
     private void stop(Runnable stop) {
-        // the first one has brought us here; while a process ends, Java hears no further ones by itself
+        // the first SIGINT started this hook; during shutdown Java ignores further ones unless a handler is set
         Signal.handle(new Signal("INT"), again -> Runtime.getRuntime().halt(INTERRUPTED));
         stop.run();
         try {
@@ -49,14 +49,14 @@ public final class SafeStop implements AutoCloseable {
         }
     }
 
-    /** The stop has been made, or nothing is left to stop. */
+    /** Signals that the stop is complete, or that nothing is left to stop. */
     @Override
     public void close() {
         stopped.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException ending) {
-            // the process is on its way out, which is what the hook is for
+            // the process is already shutting down, and the hook is running
         }
     }
 }

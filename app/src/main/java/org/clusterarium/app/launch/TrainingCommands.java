@@ -4,16 +4,16 @@ import java.util.List;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Runs the commands that people use most on a lab, for the caches of classes that the installer makes of such a start. */
+/** Runs the most common commands on a lab, as the training run for the class caches that the installer builds. */
 public final class TrainingCommands {
-    /** System property that asks for it: of a lab without a window, or together with the report on the start of the window. */
+    /** System property that enables the training run: for a lab without a window, or together with the window's startup report. */
     static final String PROPERTY = "clusterarium.start.rehearse";
 
     private static final String SLOTS = "20";
 
     private TrainingCommands() {}
 
-    /** Returns false at once if it was not asked for, otherwise when the last command has ended, however it went: they say so themselves. */
+    /** Runs the commands if {@link #PROPERTY} is set, and returns whether it did. The commands report their own failures. */
     public static boolean run(Environment environment, NodeAddress master) {
         if (!Boolean.parseBoolean(environment.properties().getProperty(PROPERTY))) {
             return false;

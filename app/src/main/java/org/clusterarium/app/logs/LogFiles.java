@@ -26,8 +26,8 @@ import org.clusterarium.model.serverlog.LogFile;
 /**
  * Log files of servers, read from disk: plain or compressed, single or in folders.
  *
- * @param files in which a server wrote something
- * @param complaints about the others, in sentences
+ * @param files the files that have at least one line from a server
+ * @param complaints messages about files that are damaged, unreadable or left out
  */
 public record LogFiles(List<LogFile> files, List<String> complaints) {
     private static final int GZIP_BEGINS = 0x1f8b;
@@ -40,7 +40,11 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
     /** What was read of a file, and what is wrong with it. */
     private record Outcome(LogFile file, List<String> complaints) {}
 
-    /** @param zone of servers that do not write theirs */
+    /**
+     * Reads these files, and all files in these folders.
+     *
+     * @param zone the time zone for servers that do not log theirs
+     */
     public static LogFiles read(List<Path> paths, ZoneId zone) {
         List<String> complaints = new ArrayList<>();
         List<Path> all = new ArrayList<>();
@@ -98,7 +102,7 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
         private String time = "";
         private String host = "";
 
-        /** The line with its time and host before it; the line itself if it is no JSON that is known. */
+        /** Unwraps a line and prefixes it with its time and host. Returns it unchanged if it is not in a known JSON format. */
         String plain(String line) {
             text = "";
             time = "";

@@ -43,7 +43,7 @@ public final class InventedNames {
 
     private InventedNames() {}
 
-    /** Invents names for all hosts that a record names, however deep; it must be public, as all records in it. */
+    /** Invents names for all hosts in a record, at any depth. The record and all records in it must be public. */
     public static InventedNames of(Record whole) {
         InventedNames invented = new InventedNames();
         List<Record> parts = new ArrayList<>();
@@ -101,7 +101,7 @@ public final class InventedNames {
                 });
     }
 
-    /** What has no text in it stays the same object. */
+    /** Deep-copies a value with its strings mapped by {@code texts}, and visits each record. Unchanged parts stay the same object. */
     private static Object copy(Object value, UnaryOperator<String> texts, Consumer<Record> visitor) {
         UnaryOperator<Object> inner = part -> copy(part, texts, visitor);
         Object copy = switch (value) {

@@ -73,12 +73,12 @@ public record LessonGallery(List<LessonPage> lessons) {
         lessons = List.copyOf(lessons);
     }
 
-    /** The name of the list in a language. */
+    /** The file name of the lesson list in a language. */
     public static String file(Locale language) {
         return language.equals(Locale.SIMPLIFIED_CHINESE) ? "index-zh.html" : "index.html";
     }
 
-    /** Opens a lesson in a language. */
+    /** The relative link to a lesson in a language. */
     static String link(LessonPage lesson, Locale language) {
         return URLEncoder.encode(lesson.file(), StandardCharsets.UTF_8).replace("+", "%20") + "#"
                 + language.getLanguage();
@@ -136,7 +136,7 @@ public record LessonGallery(List<LessonPage> lessons) {
                 items);
     }
 
-    /** Empty for a teacher's own lesson. */
+    /** The HTML heading of the lesson's chapter; empty for a teacher's own lesson. */
     private static String heading(LessonPage page, Locale language) {
         return Stream.of(LessonCatalog.Chapter.values())
                 .filter(chapter -> chapter.ids().contains(page.name()))

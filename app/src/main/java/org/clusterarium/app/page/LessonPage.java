@@ -25,7 +25,7 @@ import org.clusterarium.views.scene.Moment;
  * @param chinese has the same pages, questions and experiments; the same lesson if there is no translation
  */
 public record LessonPage(String name, Lesson english, Lesson chinese) {
-    /** Per second, for pictures and challenges: the browser simulates a challenge again for each check. */
+    /** Writes per second for previews and challenges. Kept low, because the browser simulates a challenge again for each check. */
     private static final int FEW_WRITES = 100;
 
     private static final long PREVIEW_MICROS = 30_000_000;
@@ -66,7 +66,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
     }
 
     /**
-     * The file.
+     * The content of the HTML file.
      *
      * @param next is offered on the last page
      * @throws IOException as {@link WebPage#of}
@@ -87,7 +87,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 .filter(any -> runsInBrowser())
                 .findFirst()
                 .ifPresent(first -> VirtualExperiment.play(first, lab, PREVIEW_MICROS));
-        // until the ribbon of a promotion has arrived
+        // let the animation of a promotion finish
         lab.runFor(PREVIEW_REST_MICROS);
         return Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
     }

@@ -21,12 +21,12 @@ public final class WebPage {
     public enum Kind {
         /** WebAssembly: fast. For current versions of Chromium, Edge and Firefox. */
         WASM,
-        /** Ten times slower. For browsers that refuse the other one. */
+        /** Ten times slower. For browsers that refuse WebAssembly. */
         JAVASCRIPT
     }
 
     /**
-     * The file.
+     * The content of the HTML file that simulates this scenario.
      *
      * @throws IOException if this build of the program has no pages; the message is for people
      */

@@ -34,7 +34,7 @@ import org.clusterarium.views.report.ReportFacts;
 public record IncidentScenario(
         Incident incident, DeploymentSnapshot before, Map<NodeId, Map<String, String>> settings) {
     private static final long BEFORE_FIRST_MICROS = 3_000_000;
-    /** A failover is over so long after the timeout. Longer pauses are cut to that. */
+    /** A failover is complete this long after the node timeout. Longer pauses between events are shortened to that. */
     private static final long AFTER_TIMEOUT_MICROS = 15_000_000;
 
     /** Whether anything happened that a simulation can repeat. */
@@ -98,7 +98,7 @@ public record IncidentScenario(
         return calm.with(moments);
     }
 
-    /** Only copies of clusters keep the ids. */
+    /** The id of a real node in the simulation. Only simulated clusters keep the real ids; other servers are matched by address. */
     private Optional<NodeId> twin(NodeId real, VirtualRun run) {
         return before.topology()
                 .node(real)

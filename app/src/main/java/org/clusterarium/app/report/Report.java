@@ -49,9 +49,9 @@ public final class Report {
     /**
      * What a report is about.
      *
-     * @param name of the deployment in the history
-     * @param live empty if it is not connected: then the last recorded state is told, and no configuration
-     * @param incident start of the one to replay; empty for the worst
+     * @param name the deployment's name in the history
+     * @param live empty if it is not connected; the report then shows the last recorded state, and no configuration
+     * @param incident start time of the incident to replay; empty for the worst one
      */
     public record Subject(
             History history, String name, Optional<Deployment> live, Period period, Optional<Long> incident) {}
@@ -177,9 +177,9 @@ public final class Report {
     }
 
     /**
-     * The file, in UTF-8.
+     * The content of the report file, in UTF-8.
      *
-     * @param zone in which times are told
+     * @param zone the time zone in which times are shown
      */
     public byte[] write(ReportFormat format, Locale language, ZoneId zone) {
         ReportFacts.Replay replay = content.replayed()

@@ -27,7 +27,7 @@ import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.shell.WindowSettings;
 
-/** The demo without a display: the real window in JavaFX's headless platform over a real lab. */
+/** The demo without a display: runs the real window on JavaFX's headless platform, with a real lab. */
 final class DemoJob {
     private static final String NAME = "three hosts";
     private static final String RECORDING = "failover" + RecordingStore.SUFFIX;
@@ -115,7 +115,7 @@ final class DemoJob {
         private final Duration timeout;
         private volatile Optional<Throwable> failure = Optional.empty();
 
-        /** @param nodeTimeout of the lab; everything is waited for a few times as long */
+        /** @param nodeTimeout the lab's node timeout; each wait is limited to three times this, plus 15 s */
         FailoverDemo(Deployment lab, FrameWriter frames, Duration nodeTimeout) {
             this.script = new FailoverScript(lab, reason -> failure = Optional.of(reason));
             this.frames = frames;

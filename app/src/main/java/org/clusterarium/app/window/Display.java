@@ -13,7 +13,7 @@ public final class Display {
     /** Environment variable that forbids the window when it is 1. */
     public static final String HEADLESS_VARIABLE = "CLUSTERARIUM_HEADLESS";
 
-    /** The device files of the kernel's own graphics drivers, of NVIDIA's, and of Windows below Linux. */
+    /** The device files of the kernel's graphics drivers, of NVIDIA's, and of WSL. */
     private static final List<String> GRAPHICS_DEVICES = List.of("dri", "nvidia0", "dxg");
 
     private Display() {}
@@ -36,10 +36,10 @@ public final class Display {
     }
 
     /**
-     * Lets JavaFX draw by itself where Linux has no graphics device: OpenGL would be emulated, which takes a start half a second and 50 MB
-     * more. Only before the toolkit has started; {@code -Dprism.order} says otherwise.
+     * Selects software rendering on Linux without a graphics device: emulated OpenGL would cost half a second and 50 MB more at startup.
+     * Call before the toolkit starts; {@code -Dprism.order} overrides it.
      *
-     * @param devices the system's folder of devices
+     * @param devices the system's device folder
      */
     static void chooseRendering(Properties properties, Path devices) {
         boolean linux =

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.launch.FileKind;
 
-/** Asks the user for a file, on the window's thread. Empty when the user thought better of it. */
+/** Asks the user for a file, on the window's thread. The result is empty if the user cancels. */
 interface FileDialogs {
     /** @param suggestion name of the file, without a folder */
     Optional<Path> toSave(FileKind kind, String suggestion);

@@ -21,24 +21,24 @@ import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** Draws what happened since the last fault as a moving picture, for a slide. */
+/** Saves what happened since the last fault as an animated GIF, for a slide. */
 final class FilmFiles extends WindowFiles {
     private static final long SECOND = 1_000_000;
-    /** Without a fault so much is shown, and of a long story no more. */
+    /** The length of the film if there was no fault. {@link #LONGEST_MICROS} limits it otherwise. */
     private static final long TYPICAL_MICROS = 10 * SECOND;
 
     private static final long LONGEST_MICROS = 60 * SECOND;
     private static final int MAX_FRAMES = 120;
     private static final long SHORTEST_STEP = 200_000;
     private static final int FRAME_CENTIS = 12;
-    /** The last frame stands long enough to be read. */
+    /** Display time of the last frame in hundredths of a second; long enough to read it. */
     private static final int LAST_CENTIS = 400;
 
     private final Painter painter;
 
-    /** Both calls come from a thread that may wait. */
+    /** Renders the frames of a film. This call and the returned function run on a thread that may block. */
     interface Painter {
-        /** What draws the moments of a recording. */
+        /** Returns a function that draws the recording at a given time. */
         LongFunction<Image> of(Deployment recording);
     }
 
@@ -48,7 +48,7 @@ final class FilmFiles extends WindowFiles {
      * @param startMicros the first one
      */
     record Span(long startMicros, long endMicros) {
-        /** From a second before the last blow until it was over, or until now. */
+        /** From a second before the last fault until now, but at most one minute. */
         static Span of(Timeline timeline, long nowMicros) {
             Optional<FailoverStory> story = FailoverStory.latest(timeline, nowMicros);
             long start = story.map(known -> known.startMicros() - SECOND).orElse(nowMicros - TYPICAL_MICROS);
@@ -85,7 +85,7 @@ final class FilmFiles extends WindowFiles {
                 Deployment recording =
                         new RecordedDeployment(Recording.of("", timeline, timeline.startMicros(), span.endMicros()));
                 Frames frames = new Frames(span, painter.of(recording));
-                // a file that is there stays until the new one is whole
+                // an existing file stays until the new one is complete
                 try (TempFolder folder = TempFolder.create()) {
                     Path draft = folder.path().resolve("film.gif");
                     Gif.write(frames, span.frames(), FRAME_CENTIS, LAST_CENTIS, draft);
@@ -95,7 +95,7 @@ final class FilmFiles extends WindowFiles {
         });
     }
 
-    /** Draws frames, and tells how far it is. The user can cancel between two of them. */
+    /** Draws frames and shows the progress. The user can cancel between two frames. */
     private final class Frames implements IntFunction<BufferedImage> {
         private final Span span;
         private final LongFunction<Image> pictures;

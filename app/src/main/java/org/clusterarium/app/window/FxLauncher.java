@@ -35,7 +35,7 @@ public final class FxLauncher implements WindowLauncher {
                 settings -> file.<Opening>map(Opening.OfFile::new).orElse(Opening.last(settings)));
     }
 
-    /** An installed command must not leave files where the user happens to be. */
+    /** Runs the headless demo only if it was requested: an installed command must not leave files in the user's current folder. */
     private int withoutDisplay(Environment environment, Console console) {
         if (!environment.properties().containsKey(DEMO_PROPERTY)
                 && !environment.variables().containsKey(Display.HEADLESS_VARIABLE)) {

@@ -23,10 +23,10 @@ import org.clusterarium.embeddednode.driver.BusyFiles;
 /** Writes animated GIFs with ImageIO: one palette for all frames, and of each frame only the rectangle that changed. */
 public final class Gif {
     private static final String FRAME_FORMAT = "javax_imageio_gif_image_1.0";
-    /** The block that players look for when they repeat a film for ever. */
+    /** The NETSCAPE extension data that makes players loop the GIF endlessly. */
     private static final byte[] REPEAT_FOR_EVER = {1, 0, 0};
 
-    /** Frames that decide on the palette. */
+    /** Number of frames sampled for the palette. */
     private static final int SAMPLES = 8;
 
     private Gif() {}
@@ -107,13 +107,17 @@ public final class Gif {
         private static final int SCATTER = 0x9E3779B1;
 
         private final IndexColorModel palette;
-        /** The search for the nearest colour is slow, and a picture has few colours. No opaque pixel is 0. */
+        /** Caches the nearest palette index of each colour, because the search is slow. 0 marks an empty entry; no opaque pixel is 0. */
         private final int[] colours = new int[1 << REMEMBERED_BITS];
 
         private final byte[] indexes = new byte[colours.length];
         private int[] shown = new int[0];
 
-        /** @param pixels transparent where nothing changed: long runs of the same are what LZW packs best */
+        /**
+         * The changed rectangle of a frame.
+         *
+         * @param pixels transparent where nothing changed, because LZW compresses long runs best
+         */
         record Change(Rectangle place, BufferedImage pixels) {}
 
         GifChanges(IndexColorModel palette) {

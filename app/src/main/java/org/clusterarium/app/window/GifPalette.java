@@ -10,18 +10,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The 255 colours for all frames of a film: those that cover most pixels, and of the others those that differ visibly from all taken before. A window has few colours and many shades of them at the edges of letters.
+ * Chooses the 255 colours for all frames of a GIF: first the most frequent, then others that differ visibly from those already chosen.
+ * A window has few colours, but many shades of them at the edges of letters.
  */
 final class GifPalette {
-    /** The index that stands for the pixel below. */
+    /** The palette index of a transparent pixel, which shows the previous frame. */
     static final int TRANSPARENT = 255;
 
     private static final int SIZE = 255;
-    /** Two bits less per channel before counting. */
+    /** Mask that drops the two lowest bits of each channel before colours are counted. */
     private static final int COARSE = 0xFCFCFC;
-    /** So many cover whole surfaces, which must not look like others that are nearly the same. */
+    /** This many of the most frequent colours are always chosen: they fill large areas, which must stay distinct even if they are similar. */
     private static final int SURFACES = 40;
-    /** Least distance of two colours of the palette at first, squared, in steps of 255 per channel; halved until enough are found. */
+    /** Initial minimum squared distance between two palette colours, with channels from 0 to 255. Halved until enough colours are found. */
     private static final int FIRST_DISTANCE = 24 * 24;
 
     private final List<BufferedImage> frames;

@@ -9,7 +9,7 @@ import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** RDB files whose keys the window adds up. */
+/** Opens RDB files, chosen or dropped onto the window, for the key space analysis. */
 final class KeyFiles extends WindowFiles {
 
     KeyFiles(WindowViewModel window, FileDialogs dialogs) {

@@ -10,10 +10,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lab behind the window: started in the background while the window shows how far it is, shown when it is there, and closed with
- * the window in any state.
- */
+/** Manages the window's lab: starts it in the background behind a loading page, shows it when it is ready, and closes it with the window. */
 final class LabLifecycle implements AutoCloseable {
     private final WindowViewModel window;
     private final RunningLabs running;
@@ -54,7 +51,7 @@ final class LabLifecycle implements AutoCloseable {
         return Optional.ofNullable(lab);
     }
 
-    /** Gives up a start under way, or closes the lab. Returns when nothing of it is left. */
+    /** Cancels a start in progress, or closes the lab. Returns when the lab is completely gone. */
     @Override
     public void close() {
         Thread thread;
@@ -119,7 +116,7 @@ final class LabLifecycle implements AutoCloseable {
                 return;
             }
         }
-        // until then the page that tells of the start says more than a window without nodes
+        // keep the loading page until then: it is more useful than a window without nodes
         session.cluster().onceSeen(() -> window.onWindowThread(() -> show(session)));
     }
 

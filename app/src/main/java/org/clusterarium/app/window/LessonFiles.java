@@ -23,7 +23,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
-/** Lessons that teachers write themselves: the window shows each change as soon as it is saved. */
+/** Opens lesson files that teachers write themselves, and reloads them whenever they are saved. Also saves handouts. */
 final class LessonFiles extends WindowFiles {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -44,7 +44,7 @@ final class LessonFiles extends WindowFiles {
                 .set(Optional.of(() -> save(FileKind.HANDOUT, "lesson", this::writeHandout)));
     }
 
-    /** Gives the lesson of a file, and shows every change until another one is given. */
+    /** Opens the lesson in a file, and reloads it on every change until another one is opened. */
     void open(Path file) {
         watched = file;
         Thread.ofVirtual().name("lesson-file").start(() -> {
@@ -67,7 +67,7 @@ final class LessonFiles extends WindowFiles {
         });
     }
 
-    /** Many editors replace a file when they save it: for a moment there is none. */
+    /** Reads the file; returns the previous text if it is missing. Many editors replace a file on saving, so it is gone for a moment. */
     private static String read(Path file, String before) throws IOException {
         try {
             return Files.readString(file, StandardCharsets.UTF_8);
@@ -79,7 +79,7 @@ final class LessonFiles extends WindowFiles {
         }
     }
 
-    /** Returns whether it can be given. */
+    /** Shows the lesson, or its error. Returns whether it could be parsed. */
     private boolean show(Path file, String text, boolean isFirst) {
         try {
             Lesson lesson = LessonReader.read(text, new LessonFolder(file));

@@ -24,7 +24,7 @@ sealed interface Opening {
     /** @param isSaved whether its passwords are in the keychain */
     record Connection(ConnectionSettings settings, boolean isSaved) implements Opening {}
 
-    /** All saved deployments. Without any, the lab if there was one the last time; at the first start the user chooses. */
+    /** The default: all saved deployments. Without any, a lab if one was open last time; at the first start the user chooses. */
     static Opening last(Settings settings) {
         if (!settings.connections().isEmpty()) {
             return new All();

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Labs and simulations that the user starts from the window. */
 public final class OwnLabs implements Labs, AutoCloseable {
-    /** Short enough to be read out. */
+    /** Upper bound for random seeds, so that they are short enough to read aloud. */
     private static final int SEEDS = 10_000;
 
     private final WindowViewModel window;
@@ -60,7 +60,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         simulations = new OwnSimulations(running);
     }
 
-    /** Gives the window its way to labs and simulations. On the window's thread. */
+    /** Registers the labs, simulations and challenge judge with the window. Call on the window's thread. */
     public void install() {
         window.labs().set(Optional.of(this));
         window.simulations().set(Optional.of(simulations));
@@ -117,11 +117,11 @@ public final class OwnLabs implements Labs, AutoCloseable {
             }
         });
         session.cluster().callIt(() -> name.apply(running.texts()));
-        // until then there is nothing to see
+        // before its first snapshot the lab has nothing to show
         session.cluster().onceSeen(() -> running.show(session.cluster(), session::close));
     }
 
-    /** Operations leave their journals in a folder that ends with the window. */
+    /** A terminal for a lab or simulation; empty for other deployments. Its operations keep their journals in a temporary folder. */
     @Override
     public Optional<Terminal> terminal(Deployment deployment) {
         if (deployment instanceof VirtualLab simulated) {
@@ -165,8 +165,8 @@ public final class OwnLabs implements Labs, AutoCloseable {
     }
 
     /**
-     * This program's command line within its window, for commands of experiments. It reaches the servers of one lab, knows no saved connections, and what it writes down ends
-     * with the window.
+     * Runs this program's command line inside the window, for the commands of experiments.
+     * It reaches only one lab's servers, knows no saved connections, and its files are deleted when the window closes.
      */
     private static final class OwnProgram implements AutoCloseable {
         private @Nullable TempFolder folder;
@@ -223,7 +223,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
         }
 
         /**
-         * @param border that no command gets beyond
+         * @param border confines all commands to the lab
          * @param commandLine runs this program with arguments and environment variables, and returns what it prints
          */
         LabTerminal(
@@ -261,7 +261,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     .join();
         }
 
-        /** The last reply. */
+        /** Sends the commands to a node of the lab, and returns the last reply. */
         private NodeReply send(NodeAddress node, TypedLine line, List<NodeCommand> commands) {
             border.require(node);
             Optional<NodeSecret> login =

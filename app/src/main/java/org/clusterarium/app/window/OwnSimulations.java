@@ -54,12 +54,12 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
 
-/** The simulations of the window: copies of clusters, other futures, and forecasts. */
+/** The window's simulations: copies of clusters, forks of simulations, and forecasts. */
 final class OwnSimulations implements Simulations, Challenge.Judge {
-    /** With a viewer, more writes than one in a millisecond show nothing more, and cost time. */
+    /** Maximum writes per second in a watched simulation. More would show nothing new, and cost time. */
     private static final int MAX_WATCHED_WRITES = 1_000;
 
-    /** A cluster with more masters can take longer than a second to form. */
+    /** Maximum masters for a start without a progress notice. A larger cluster can take longer than a second to form. */
     private static final int MAX_AT_ONCE = 5;
 
     private static final long SURVEY_SECONDS = 10;
@@ -77,7 +77,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     /**
      * Simulates a scenario, and shows it when it has formed.
      *
-     * @param name in the language of some texts: it follows that of the window
+     * @param name builds the name from the texts, so that it follows the window's language
      * @throws RuntimeException with the reason if it cannot be simulated
      */
     Deployment start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
@@ -89,8 +89,8 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     /**
      * Simulates a scenario, and shows it when it has formed.
      *
-     * @param speed with which another future begins
-     * @param ready gets it when it has formed, and what ends it
+     * @param speed the initial speed of a fork
+     * @param ready receives the formed simulation, and the action that ends it
      */
     private Deployment start(
             Function<Messages, String> name,
@@ -122,14 +122,14 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
             try {
                 task.run();
             } catch (CancellationException byTheUser) {
-                // the notice went away with the click
+                // the user cancelled, and that click has already closed the notice
             } catch (RuntimeException failure) {
                 running.tell(running.texts().get("simulation.notStarted", Failures.message(failure)));
             }
         });
     }
 
-    /** The name that a deployment has, and had last when it is gone: a simulation with its name does not keep its past in memory. */
+    /** Supplies a deployment's name, or its last known name once it is gone. Holds it weakly, so that a copy does not keep its history in memory. */
     private static Supplier<String> nameOf(Deployment deployment) {
         WeakReference<Deployment> there = new WeakReference<>(deployment);
         String last = deployment.name();
@@ -252,7 +252,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         return question.moment().topology().has(Capability.SLOTS);
     }
 
-    /** @param name of a host, or the address of a node */
+    /** The node with this address; empty if {@code name} is that of a host. */
     private static Optional<ClusterNode> node(WhatIfQuestion question, String name) {
         return question.moment().topology().nodes().stream()
                 .filter(node -> node.address().hostAndPort().equals(name))
@@ -287,7 +287,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 question.lost().stream().filter(name -> !killed.contains(name)).toList());
     }
 
-    /** Asked for anew with each language, long after the question: it keeps nothing of the cluster but names. */
+    /** Describes the question's changes in a given language. The function lives long, so it captures only names, not the cluster. */
     private static Function<Messages, String> change(WhatIfQuestion question) {
         List<String> lost = question.lost();
         boolean isRestart = question.isRestart();
@@ -324,7 +324,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 Optional.empty()));
     }
 
-    /** A copy of the cluster of the question, as it shall be. */
+    /** A copy of the question's cluster, with the question's variant applied. */
     private static Scenario scenario(WhatIfQuestion question) {
         Scenario copy = copyOf(question.about(), question.moment());
         return copy.with(copy.stage().changed(question.variant()));
@@ -356,7 +356,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 : new Forecaster(scenario(question), blow(question), runs, news);
     }
 
-    /** Passes some news on, not all: each makes the window draw again. */
+    /** Passes on at most ten forecast updates per second, because each one redraws the window. */
     private static final class NowAndThen implements Consumer<Forecast> {
         private final Consumer<Forecast> news;
         private long toldNanos = System.nanoTime() - BETWEEN_NEWS_NANOS;
@@ -425,7 +425,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         start(texts -> name(scenario, texts), scenario, Optional.empty());
     }
 
-    /** The name of a scenario without one. */
+    /** The default name of a scenario. */
     private static String name(Scenario scenario, Messages texts) {
         String what = switch (scenario.stage()) {
             case Scenario.Sized sized -> OwnLabs.name(sized.options(), texts);

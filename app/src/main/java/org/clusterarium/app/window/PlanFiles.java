@@ -32,9 +32,7 @@ final class PlanFiles extends WindowFiles {
         takeDropped(FileKind.PLAN, plans -> plans.forEach(this::open));
     }
 
-    /**
-     * Stages a plan that was opened outside of the window as soon as the cluster is shown that it was made for. From any thread.
-     */
+    /** Reads a plan file, and stages the plan as soon as the window shows the cluster it was made for. Callable from any thread. */
     void openWhenShown(Path file) {
         read(file, plan -> stageWhenShown(plan, file));
     }

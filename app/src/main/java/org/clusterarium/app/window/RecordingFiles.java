@@ -34,7 +34,7 @@ final class RecordingFiles extends WindowFiles {
         window.droppedFiles().set(Optional.of(files -> files.forEach(this::open)));
     }
 
-    /** Plays a file, or tells why it cannot be played. */
+    /** Plays a recording file, or shows why it cannot be played. */
     void open(Path chosen) {
         load(FileKind.RECORDING, chosen, file -> {
             RecordedDeployment recording = new RecordedDeployment(RecordingStore.load(file));

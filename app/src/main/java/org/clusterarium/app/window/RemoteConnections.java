@@ -55,7 +55,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private final SettingsFile file;
     private final Recorder recorder;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    /** Ends sessions and writes files, one after the other: an ending session still writes down what happened. */
+    /** Ends sessions and writes files, one task at a time: a session still writes its events while it ends. */
     private final ExecutorService writing =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
 
@@ -114,7 +114,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 .isPresent();
     }
 
-    /** Those with which the window is connected to these servers, or else those of the keychain. */
+    /** The passwords of the open connection to these servers, or else those in the keychain. */
     synchronized CompletionStage<Secrets> secretsInUse(ConnectionSettings settings) {
         return session(settings)
                 .map(used -> inUse.get(settings.name()))
@@ -135,9 +135,9 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Connects to all saved deployments that the user has not closed. None of them is shown. Blocks while it reads their last day.
+     * Connects to all saved deployments that the user has not closed, without showing any. Blocks while it reads their last day of history.
      *
-     * @param awaitPaint returns when that day is on the screen
+     * @param awaitPaint returns when that history is on the screen
      */
     void reconnect(Runnable awaitPaint) {
         List<ConnectionSettings> wanted =
@@ -147,7 +147,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
     }
 
-    /** Last night comes first: many connections keep the processors busy for seconds, and a locked keychain holds them up for longer. */
+    /** Loads the last day of history. Done before connecting: many connections keep the processors busy for seconds, and a locked keychain delays them further. */
     private void recall(List<ConnectionSettings> wanted) {
         long now = WallClock.micros();
         Map<String, RecordedDay> days = new HashMap<>();
@@ -159,7 +159,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             }
             window.onWindowThread(() -> window.fleet().recall(days, now));
         } catch (IOException | RuntimeException e) {
-            // the page History says why
+            // the History page shows the reason
             LoggerFactory.getLogger(RemoteConnections.class).debug("The history was not read", e);
         }
     }
@@ -211,7 +211,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         });
     }
 
-    /** The key and the password of the connection's own SSH server also serve for a collector on that server. */
+    /** Gives the session its history, local or from a collector. A collector on the connection's own SSH server is reached with the same key and password. */
     private void offerHistory(RemoteSession session, Secrets secrets) {
         ConnectionSettings settings = session.settings();
         HistorySource source = settings.listing().history();
@@ -294,7 +294,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         }
     }
 
-    /** Done when the session that has this name now has ended. */
+    /** Ends the open session of this name. The future completes when it has ended. */
     private CompletableFuture<Void> end(String name) {
         RemoteSession session;
         synchronized (this) {
@@ -325,7 +325,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         }
     }
 
-    /** What the user has decided about a saved connection. */
+    /** The accepted risks and announced work of a saved connection. */
     synchronized Allowance allowance(String name) {
         ConnectionSettings before = saved.get(name);
         return before == null ? Allowance.NONE : before.allowance();

@@ -12,7 +12,7 @@ import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 
-/** Labs and simulations that were started from the window: each is shown when it is there, and ends when it is told to, or with the window. */
+/** The labs and simulations that were started from the window. Each is shown when it is ready, and ends on request or with the window. */
 final class RunningLabs implements AutoCloseable {
     private static final int PERCENT_STEP = 5;
 
@@ -31,29 +31,33 @@ final class RunningLabs implements AutoCloseable {
     }
 
     /**
-     * Tells that another future is being prepared, and lets the user cancel it.
+     * Shows a notice that a fork is being prepared, and lets the user cancel it.
      *
-     * @param from what the user looks at; once that is something else, the future is only offered
-     * @return takes it when it is there, with what ends it
+     * @param from the deployment being shown; if the user has switched away, the fork is only offered
+     * @return receives the fork when it is ready, with the action that ends it
      */
     Arrival prepare(Deployment from, String name) {
         return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
-    /** Tells that a new simulation is being prepared, and lets the user cancel it. It is shown in any case. */
+    /** Shows a notice that a new simulation is being prepared, and lets the user cancel it. The simulation is always shown when ready. */
     Arrival prepare(String name) {
         return new Preparation(name, () -> true);
     }
 
-    /** Takes a simulation that is on its way. */
+    /** Receives the progress and the result of a simulation that is being prepared. */
     interface Arrival {
-        /** @param end ends it */
+        /**
+         * Receives the ready simulation.
+         *
+         * @param end the action that ends it
+         */
         void accept(Deployment lab, Runnable end);
 
         /**
-         * Is told how much of the common past has been simulated again, from 0 to 100.
+         * Receives how much of the history before the fork has been replayed, from 0 to 100.
          *
-         * @throws CancellationException if the user no longer wants it
+         * @throws CancellationException if the user has cancelled
          */
         default void reached(int percent) {}
     }
@@ -77,7 +81,7 @@ final class RunningLabs implements AutoCloseable {
             return new Notice(Notice.Severity.INFO, texts().get(key, name, percent), Optional.of(cancel));
         }
 
-        /** The user may have closed the notice, or a newer one has its place. */
+        /** Whether the progress notice is still shown. The user may have closed it, or a newer one may have replaced it. */
         private boolean isShown() {
             return window.notice().get().flatMap(Notice::step).equals(Optional.of(cancel));
         }

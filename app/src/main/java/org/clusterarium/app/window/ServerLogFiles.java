@@ -18,7 +18,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 
 /** Log files of servers, chosen or dropped onto the window: the window replays their last failover. */
 final class ServerLogFiles extends WindowFiles {
-    /** Also rotated and compressed logs, and the file that tells who owns which slots. */
+    /** Matches log files, also rotated and compressed ones, and {@code nodes.conf}, which names the slot owners. */
     private static final Pattern NAME = Pattern.compile("(?i).*\\.(log([.-].*)?|gz|out|txt|conf)");
 
     ServerLogFiles(WindowViewModel window, FileDialogs dialogs) {
@@ -35,7 +35,7 @@ final class ServerLogFiles extends WindowFiles {
         return NAME.matcher(String.valueOf(file.getFileName())).matches() || Files.isDirectory(file);
     }
 
-    /** Replays the files together, or tells why that is not possible. */
+    /** Replays the files together, or shows why that is not possible. */
     void open(List<Path> files) {
         if (files.isEmpty()) {
             return;

@@ -17,17 +17,17 @@ import org.clusterarium.app.engine.storage.Json;
  * trained. Times count from the start of the process, so that the launcher and the start of the virtual machine are in them.
  */
 final class StartReport {
-    /** System property naming the file; with it the window closes by itself once it was measured. */
+    /** System property that names the report file. If it is set, the window closes automatically after the measurement. */
     static final String PROPERTY = "clusterarium.start.report";
 
-    /** What a lab and a window take only shows when both have lived a little. */
+    /** The delay before memory is measured. A lab and a window reach their real usage only after a while. */
     private static final long SETTLED_MILLIS = 5_000;
 
-    /** Seconds since the machine began, to a hundredth. */
+    /** Seconds since boot, to a hundredth. */
     private static final Path UPTIME = Path.of("/proc/uptime");
 
     private static final Path STATUS_LINE = Path.of("/proc/self/stat");
-    /** Counted from the field after the name (proc(5), starttime). */
+    /** Index of starttime in {@code /proc/self/stat}, counted from the field after the name (proc(5)). */
     private static final int START_TICKS = 19;
 
     private static final int MILLIS_PER_TICK = 10;
@@ -52,7 +52,7 @@ final class StartReport {
                         new StartReport(file, System.nanoTime() - ageOfProcess().toNanos()));
     }
 
-    /** Linux tells the virtual machine the start of a process up to a second too early or late, because it rounds that of the machine. */
+    /** The age of this process, from {@code /proc} on Linux. The JVM's own value is up to a second off there, because the boot time is rounded. */
     private static Duration ageOfProcess() {
         try {
             String uptime = Files.readString(UPTIME);
@@ -105,7 +105,7 @@ final class StartReport {
 
     record Figures(OptionalLong firstPaintMillis, long labFormedMillis, OptionalLong residentBytes) {}
 
-    /** Known on Linux only. */
+    /** The resident memory of this process; empty except on Linux. */
     private static OptionalLong residentBytes() {
         try {
             return Files.readAllLines(STATUS_OF_PROCESS).stream()

@@ -17,7 +17,7 @@ import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 
-/** Files on their way between the window and the disk: they are read and written in the background, and a notice tells how it went. */
+/** Base class for the window's open and save actions. Files are read and written in the background, and a notice reports the outcome. */
 abstract class WindowFiles {
     /** Windows allows none of these characters in the name of a file. */
     private static final String FORBIDDEN_IN_NAMES = "[<>:\"/\\\\|?*]";
@@ -30,12 +30,12 @@ abstract class WindowFiles {
         this.dialogs = dialogs;
     }
 
-    /** What is done with a file. */
+    /** Reads or writes a file. */
     interface FileTask {
         void with(Path file) throws IOException;
     }
 
-    /** Gives the window its ways to these files. On the window's thread. */
+    /** Registers the actions for these files with the window. Call on the window's thread. */
     abstract void install();
 
     /** Lets the window open a file that the user chooses. */
@@ -43,7 +43,7 @@ abstract class WindowFiles {
         window.files(action).set(Optional.of(() -> dialogs.toOpen(kind).ifPresent(open)));
     }
 
-    /** Takes the files of a kind that are dropped onto the window; others go where they went before. */
+    /** Handles files of this kind that are dropped onto the window. Other files go to the previous handler. */
     final void takeDropped(FileKind kind, Consumer<List<Path>> open) {
         takeDropped(kind::isNameOf, open);
     }
@@ -71,7 +71,7 @@ abstract class WindowFiles {
                 }));
     }
 
-    /** Reads a file, or tells why it cannot be opened. */
+    /** Reads a file in the background, or shows why it cannot be opened. */
     final void load(FileKind kind, Path file, FileTask read) {
         inBackground(kind, file, "notOpened", file.getFileName().toString(), read);
     }
@@ -81,7 +81,7 @@ abstract class WindowFiles {
             try {
                 task.with(file);
             } catch (CancellationException wanted) {
-                // its progress may have been told once more
+                // the progress notice may have been shown once more after the cancel
                 window.onWindowThread(window::dismissNotice);
             } catch (IOException | RuntimeException e) {
                 tell(Notice.Severity.WARNING, text(kind, failure, name, Failures.message(e)));
@@ -98,7 +98,7 @@ abstract class WindowFiles {
         window.onWindowThread(() -> window.tell(new Notice(severity, text)));
     }
 
-    /** In the present language of the window. */
+    /** A message for this kind of file, in the window's current language. */
     final String text(FileKind kind, String key, Object... details) {
         return Messages.of(WindowFiles.class, "Launch", window.language().get())
                 .get(kind.name().toLowerCase(Locale.ROOT) + "." + key, details);

@@ -39,7 +39,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.slf4j.LoggerFactory;
 
-/** The stage with the window in it, for threads that are not the window's. */
+/** Owns the JavaFX stage of the window, and gives other threads access to it. */
 final class WindowHost {
     /** A busy machine may need long for the first window. */
     private static final long TIMEOUT_SECONDS = 60;
@@ -48,7 +48,7 @@ final class WindowHost {
 
     private static final List<Integer> ICON_SIZES = List.of(32, 128);
 
-    /** Until then the window system has placed the window; later it is the user who moves it. */
+    /** Within this time the window system places the window; later moves are the user's. */
     private static final Duration SETTLING = Duration.seconds(2);
 
     private final Stage stage;
@@ -83,8 +83,8 @@ final class WindowHost {
     }
 
     /**
-     * Without it every program made with JavaFX is called "java" in taskbars. JavaFX takes the name from the class of an application, which this program has
-     * none of; {@code jvm.options} lets it in.
+     * Sets the application name, which taskbars would otherwise show as "java". JavaFX takes it from an Application subclass, which this program
+     * lacks.\n{@code jvm.options} permits the reflective access.
      */
     private static void nameForTheDesktop() {
         try {
@@ -127,7 +127,7 @@ final class WindowHost {
         return await(opened);
     }
 
-    /** Only after the window is shown, its frame is known and drawn around it; where the title bar has come to lie above the screen, it is fetched. */
+    /** Moves the window back if its title bar is off screen. Runs after the window is shown, because only then is the size of its frame known. */
     private void keepWithinReach() {
         Runnable look = () -> {
             if (!stage.isMaximized() && !stage.isFullScreen() && !stage.isIconified()) {
@@ -152,13 +152,16 @@ final class WindowHost {
         settling.play();
     }
 
-    /** JavaFX does not say what its window system lacks. */
+    /** The failure's message, with a hint to install GTK: JavaFX does not name the missing library. */
     private static String reason(RuntimeException failure) {
         String message = String.valueOf(failure.getMessage());
         return message.contains("GTK") ? message + " Install GTK 3 (Debian and Ubuntu: libgtk-3-0)." : message;
     }
 
-    /** The second frame is handed over after it was laid out, and only when the first has been drawn; that one is on the display a few hundredths later. */
+    /**
+     * Runs the task once a frame has been drawn. It waits for the second layout pulse, which comes only after the first frame;\nthat frame is on the display a few
+     * hundredths of a second later.
+     */
     private void onFirstPaint(Runnable painted) {
         Scene scene = stage.getScene();
         AtomicInteger frames = new AtomicInteger();
@@ -176,7 +179,7 @@ final class WindowHost {
         scene.addPostLayoutPulseListener(listener.get());
     }
 
-    /** Returns when the window has drawn what it was told so far, or after two seconds. */
+    /** Returns when the window has drawn all changes so far, or after two seconds. */
     void awaitPaint() {
         CompletableFuture<Boolean> painted = new CompletableFuture<>();
         Platform.runLater(() -> {
@@ -292,9 +295,9 @@ final class WindowHost {
         }
     }
 
-    /** Where a window must lie so that it can be moved: a part of its title bar is on a screen. */
+    /** Positions a window so that part of its title bar is on a screen, and the user can move it. */
     static final class WindowPlace {
-        /** Enough of a title bar to take hold of it, in pixels. */
+        /** How much of the title bar must be on screen to grab it, in pixels. */
         private static final double HOLD_WIDTH = 200;
 
         private static final double HOLD_HEIGHT = 40;
@@ -305,7 +308,7 @@ final class WindowHost {
          * The upper left corner of the window, moved no further than necessary.
          *
          * @param window with its frame
-         * @param screens that exist now, without what the system keeps for itself; at least one
+         * @param screens the visual bounds of the current screens; at least one
          */
         static Point2D withinReach(Rectangle2D window, List<Rectangle2D> screens) {
             Rectangle2D screen = screens.stream()

@@ -43,7 +43,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 
-/** The window on a lab, until it is closed. */
+/** Opens the window with its labs, connections and settings, and runs until it is closed. */
 final class WindowJob {
     private final CompletableFuture<SettingsFile> file;
     private final Environment environment;
@@ -51,7 +51,7 @@ final class WindowJob {
     private final Console console;
 
     WindowJob(Environment environment, Console console) {
-        // beside the start of the toolkit
+        // in parallel with the start of the toolkit
         file = CompletableFuture.supplyAsync(() -> new SettingsFile(environment.settingsFile()));
 
         this.environment = environment;
@@ -124,7 +124,7 @@ final class WindowJob {
         return 0;
     }
 
-    /** The first start takes dark or light, high contrast and reduced motion, from the system. On the window's thread. */
+    /** The saved settings; at the first start, with the system's colour scheme, contrast and reduced motion. On the window's thread. */
     private WindowSettings looks(WindowSettings saved) {
         if (Files.exists(environment.settingsFile())) {
             return saved;
@@ -149,7 +149,7 @@ final class WindowJob {
                 new PlanFiles(window, dialogs),
                 new SimulationFiles(window, dialogs),
                 new LessonFiles(window, dialogs, () -> FramePng.bytes(host.picture())));
-        // the last one is the first to take what is dropped
+        // the last one installed gets dropped files first
         List<WindowFiles> files = openers.and(
                 new WebPageFiles(window, dialogs, host.namesQuestion()),
                 new ReportFiles(window, dialogs, host.namesQuestion()),
@@ -163,7 +163,7 @@ final class WindowJob {
         return openers;
     }
 
-    /** What can be named on the command line. */
+    /** Opens the kinds of files that can be named on the command line. */
     private record Openers(
             RecordingFiles recordings, PlanFiles plans, SimulationFiles simulations, LessonFiles lessons) {
         List<WindowFiles> and(WindowFiles... others) {
@@ -171,7 +171,11 @@ final class WindowJob {
                     .toList();
         }
 
-        /** @param startLab for a plan, which waits for its cluster */
+        /**
+         * Opens a file according to its suffix.
+         *
+         * @param startLab called for a plan, which needs a cluster to be staged on
+         */
         void open(Path file, WindowViewModel window, Runnable startLab) {
             if (FileKind.LESSON.isNameOf(file)) {
                 lessons.open(file);
@@ -186,7 +190,7 @@ final class WindowJob {
         }
     }
 
-    /** The choice would be seen for a moment before the lab is there. */
+    /** Shows the first page before the window appears. Otherwise the start page would flash before the lab is ready. */
     private static void announce(WindowViewModel window, Opening opening) {
         if (opening instanceof Opening.All) {
             window.show(new Page.All());
@@ -285,7 +289,7 @@ final class WindowJob {
             }
         }
 
-        /** Simulates what a file describes, or tells why not. On the window's thread. */
+        /** Starts the simulation in a file, or shows why it cannot. On the window's thread. */
         void open(Path chosen) {
             window.simulations()
                     .get()
@@ -293,9 +297,9 @@ final class WindowJob {
         }
     }
 
-    /** Writes what the window remembers soon after it has changed: the program may be ended by a signal, which closes no window. */
+    /** Saves the window's settings soon after each change, because a signal may end the program without closing the window. */
     private static final class SettingsKeeper implements AutoCloseable {
-        /** A divider that is dragged is written once, not for every pixel. */
+        /** Delay before saving, so that dragging a divider causes one write, not one per pixel. */
         private static final long PAUSE_MILLIS = 300;
 
         private final WindowViewModel window;
@@ -304,7 +308,7 @@ final class WindowJob {
                 Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
         private boolean isDue;
 
-        /** @param save carries a change out, on a thread that may block */
+        /** @param save applies a change to the settings file; called on a thread that may block */
         SettingsKeeper(WindowViewModel window, Consumer<UnaryOperator<Settings>> save) {
             this.window = window;
             this.save = save;

@@ -34,7 +34,7 @@ import org.clusterarium.views.words.TroubleWords;
 
 /** The migrations of the window. They have connections of their own, but change nothing unless the window has both sides in mode OPERATE. */
 final class WindowMigrations implements Migrations, AutoCloseable {
-    /** A switch is brought to its end first, and the user's command may take 30 s. */
+    /** How long closing waits for a migration. A switchover in progress is completed first, and the user's command may take 30 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final Environment access;
@@ -105,7 +105,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
                     Thread::startVirtualThread);
         }
 
-        /** Blocks. */
+        /** Waits for the connection, and returns the side. */
         Side side() {
             return held.thenApply(MigrationSide::side)
                     .exceptionally(failure -> {
@@ -114,7 +114,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
                     .join();
         }
 
-        /** The command line tells troubles in English and with its options. A trial finds them as facts. */
+        /** Explains a failure by testing the connection. The test gives structured reasons; the original message is English text for the command line. */
         private UnusableSideException explained(Throwable failure) {
             if (Failures.cause(failure) instanceof UnusableSideException known
                     && !known.masters().isEmpty()) {
@@ -136,7 +136,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         }
     }
 
-    /** Does one thing after the other. */
+    /** The open source and target of one migration. Their tasks run one after the other. */
     private final class OpenSides implements Sides {
         private final ExecutorService work =
                 Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
@@ -151,7 +151,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             this.target = target;
         }
 
-        /** A service reads the record once, and each switch changes the record. */
+        /** Creates a new service each time: a service reads the migration record only once, and each switchover changes it. */
         private MigrationService service() {
             return new MigrationService(access.migrations(), source.side(), target.side());
         }
@@ -202,7 +202,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             });
         }
 
-        /** Blocks. The status of a migration tells its failure. */
+        /** Stops the running migration and waits for it. A failure is not thrown, because the migration's status shows it. */
         private void stop() {
             running.ifPresent(migration -> {
                 migration.stop();

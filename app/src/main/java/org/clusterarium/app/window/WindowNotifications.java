@@ -21,7 +21,7 @@ import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.IncidentWords;
 
-/** Notifies of the user's own servers while the window is open. Labs and simulations fail on purpose, so they are left out. */
+/** Sends notifications about the user's own servers while the window is open. Labs and simulations fail on purpose, so they are left out. */
 final class WindowNotifications implements Notifications, AutoCloseable {
     private final WindowViewModel window;
     private final ChannelsFile file;
@@ -50,7 +50,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
         });
     }
 
-    /** On the thread of the fleet. */
+    /** Sends the notifications that a new status calls for. Called on the fleet's thread. */
     void note(DeploymentStatus status) {
         if (isConnection.test(status.name())) {
             policy.next(status).forEach(news -> notifier.send(news, channels));
@@ -83,7 +83,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
         return new IncidentWords(language, ZoneId.systemDefault());
     }
 
-    /** Each problem once: a broken way fails at every change of state, and the notice would cover the window during each incident. */
+    /** Shows each problem only once: a broken channel fails at every state change, and its notice would cover the window during each incident. */
     private void warn(String problem) {
         if (warned.add(problem)) {
             window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));

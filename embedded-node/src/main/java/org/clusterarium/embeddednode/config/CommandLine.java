@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param options the options as lines of a configuration file
  */
 public record CommandLine(@Nullable String file, String options) {
-    /** Splits arguments; {@code --sentinel}, {@code --version} and {@code --help} are the caller's to take out before. */
+    /** Splits the arguments. The caller must first remove {@code --sentinel}, {@code --version} and {@code --help}. */
     public static CommandLine of(List<String> arguments) {
         String file = null;
         int first = 0;
@@ -29,7 +29,7 @@ public record CommandLine(@Nullable String file, String options) {
         return new CommandLine(file, options.toString());
     }
 
-    /** The file's text with the options behind it, which therefore win. */
+    /** The file's text with the options appended, so that they override it. */
     public String merged(String fileText) {
         return options.isEmpty() ? fileText : fileText + "\n" + options;
     }

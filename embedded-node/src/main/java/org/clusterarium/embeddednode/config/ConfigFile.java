@@ -27,7 +27,7 @@ public final class ConfigFile {
     }
 
     /**
-     * Sets what the text says; {@code --options} of a command line come as lines behind those of the file ({@link CommandLine}).
+     * Applies a configuration text to the store; {@code --options} of a command line are lines after those of the file ({@link CommandLine}).
      *
      * @throws ConfigException with the whole report redis-server prints before it exits with status 1
      */

@@ -50,7 +50,7 @@ public final class ConfigStore implements NodeConfig {
         fileText = text;
     }
 
-    /** As {@link #rewritten(String, List, List)} for a server with keys. */
+    /** As {@link #rewritten(String, List, List)} for a server that is not a Sentinel. */
     public @Nullable String rewritten(String masterAddress, @Nullable List<String> userLines) {
         return rewritten(masterAddress, userLines, List.of());
     }
@@ -61,10 +61,10 @@ public final class ConfigStore implements NodeConfig {
     }
 
     /**
-     * The configuration file with the values of now, which is remembered as its new text; null when the node was started without one.
+     * Rewrites the configuration file's text with the current values, and keeps the result; null when the node was started without one.
      *
      * @param masterAddress {@code host port} of the master followed now, empty for a master
-     * @param userLines what {@code user} lines say; null when users have a file of their own
+     * @param userLines the content of the {@code user} lines; null when users have a file of their own
      * @param sentinel the {@code sentinel} lines
      */
     public @Nullable String rewritten(String masterAddress, @Nullable List<String> userLines, List<String> sentinel) {
@@ -78,7 +78,7 @@ public final class ConfigStore implements NodeConfig {
         return fileText;
     }
 
-    /** Gives the text of the file that {@code aclfile} names, which the driver reads before the node is made. */
+    /** Sets the text of the file that {@code aclfile} names. The driver reads it before the node is created. */
     public void aclFile(String text) {
         aclFileText = text;
     }
@@ -143,7 +143,7 @@ public final class ConfigStore implements NodeConfig {
         parse(directive, several ? List.of(value.trim().split(" +")) : List.of(value), false);
     }
 
-    /** Undoes {@link #setAtRuntime}: gives back what {@link #raw} answered. */
+    /** Undoes {@link #setAtRuntime} by restoring a value that {@link #raw} returned. */
     public void restore(Directive<?> directive, @Nullable Object raw) {
         values[directive.index()] = raw;
     }
@@ -170,7 +170,7 @@ public final class ConfigStore implements NodeConfig {
         return directive.type.show(get(directive));
     }
 
-    /** A value as a file has it, null when the directive is to be left out. */
+    /** A value as CONFIG REWRITE writes it; null if the directive is left out. */
     <T> @Nullable String written(Directive<T> directive) {
         return directive.type.written(get(directive));
     }

@@ -21,7 +21,7 @@ final class DirectiveRegister {
         return add(new Directive<>(name, value, new DirectiveTypes.Number(least, most)).alias(aliases));
     }
 
-    /** Bytes. */
+    /** Registers a memory size in bytes. */
     Directive<Long> size(String name, long value, long least, long most) {
         return add(new Directive<>(name, value, new DirectiveTypes.Memory(least, most)));
     }
@@ -30,7 +30,7 @@ final class DirectiveRegister {
         return add(new Directive<>(name, value, new DirectiveTypes.Text()).alias(aliases));
     }
 
-    /** One word of a few. */
+    /** Registers a directive whose value is one of a few words. */
     Directive<String> word(String name, String value, String... choices) {
         return add(new Directive<>(name, value, new DirectiveTypes.Word(List.of(choices))));
     }
@@ -59,7 +59,7 @@ final class DirectiveRegister {
         return directives.size();
     }
 
-    /** In order of definition. */
+    /** All directives, in order of definition. */
     List<Directive<?>> list() {
         return Collections.unmodifiableList(directives);
     }

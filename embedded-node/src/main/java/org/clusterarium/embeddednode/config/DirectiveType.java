@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How a directive's value is written in redis.conf (the typed configurations of config.c). */
 abstract class DirectiveType<T> {
-    /** Reads the arguments; {@code earlier} is what earlier lines of the same file made of it, null for the first. */
+    /** Parses the arguments. {@code earlier} is the value from earlier lines of the same file; null for the first line. */
     abstract T parse(List<String> arguments, @Nullable T earlier) throws ConfigException;
 
     /** As CONFIG GET shows it. */

@@ -27,7 +27,7 @@ final class DirectiveTypes {
         }
     }
 
-    /** A decimal number of a range. */
+    /** A decimal number within a range. */
     static final class Number extends DirectiveType<Long> {
         private final long least;
         private final long most;
@@ -87,7 +87,7 @@ final class DirectiveTypes {
         }
     }
 
-    /** One word of a few. */
+    /** One word from a fixed list of choices. */
     static final class Word extends DirectiveType<String> {
         private final List<String> choices;
 

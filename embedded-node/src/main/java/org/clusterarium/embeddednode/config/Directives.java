@@ -6,9 +6,8 @@ import org.clusterarium.embeddednode.config.SpecialTypes.MasterAddress;
 import org.clusterarium.embeddednode.config.SpecialTypes.SavePoints;
 
 /**
- * The directives that have an effect, with redis-server 7.0's defaults and ranges; together with {@link AcceptedDirectives} the only place that
- * names them. Differences: {@code bind} is the loopback address unless told otherwise, and the addresses, files and directory are fixed once the
- * node runs.
+ * The directives that have an effect, with redis-server 7.0's defaults and ranges; together with {@link AcceptedDirectives} the only place that names them.
+ * Differences: {@code bind} is the loopback address by default, and the addresses, files and directory are fixed once the node runs.
  */
 public final class Directives {
     private static final long MAX_INT = Integer.MAX_VALUE;
@@ -34,7 +33,7 @@ public final class Directives {
     public static final Directive<String> CLIENT_OUTPUT_BUFFER_LIMIT = ALL.add(new Directive<>(
             "client-output-buffer-limit", AcceptedDirectives.OUTPUT_LIMITS, new SpecialTypes.OutputLimits()));
 
-    /** Microseconds; negative: nothing is kept. */
+    /** The slow log threshold in microseconds; a negative value disables the slow log. */
     public static final Directive<Long> SLOWLOG_LOG_SLOWER_THAN =
             ALL.number("slowlog-log-slower-than", 10000, -1, Long.MAX_VALUE);
 
@@ -98,10 +97,10 @@ public final class Directives {
             ALL.add(new Directive<>("appenddirname", "appendonlydir", new FileName("appenddirname")).fixed());
     public static final Directive<String> APPENDFSYNC = ALL.word("appendfsync", "everysec", "everysec", "always", "no");
     public static final Directive<Boolean> AOF_LOAD_TRUNCATED = ALL.yesNo("aof-load-truncated", true);
-    /** Percent by which the AOF must have grown since it was rewritten to be rewritten by itself; 0: never. */
+    /** Percentage by which the AOF must grow since the last rewrite to trigger an automatic one; 0: never. */
     public static final Directive<Long> AUTO_AOF_REWRITE_PERCENTAGE =
             ALL.number("auto-aof-rewrite-percentage", 100, 0, MAX_INT);
-    /** Bytes that an AOF must have to be rewritten by itself. */
+    /** Minimum AOF size in bytes for an automatic rewrite. */
     public static final Directive<Long> AUTO_AOF_REWRITE_MIN_SIZE =
             ALL.size("auto-aof-rewrite-min-size", 67108864, 0, Long.MAX_VALUE);
     /** Whether the base of a rewritten AOF is an RDB image rather than commands. */
@@ -111,21 +110,21 @@ public final class Directives {
     public static final Directive<Boolean> STOP_WRITES_ON_BGSAVE_ERROR = ALL.yesNo("stop-writes-on-bgsave-error", true);
     public static final Directive<String> DBFILENAME =
             ALL.add(new Directive<>("dbfilename", "dump.rdb", new FileName("dbfilename")).fixed());
-    /** Save points: pairs of seconds and changes; empty: no RDB is written by itself. Several lines in a file add up. */
+    /** Save points: pairs of seconds and changes; empty: no automatic RDB snapshots. Several lines in a file add up. */
     public static final Directive<String> SAVE =
             ALL.add(new Directive<>("save", "3600 1 300 100 60 10000", new SavePoints()));
 
     public static final Directive<Long> SHUTDOWN_TIMEOUT = ALL.number("shutdown-timeout", 10, 0, MAX_INT);
-    /** Milliseconds after which a running script lets other clients in, to answer BUSY; 0 for never. */
+    /** Milliseconds after which other clients get BUSY replies while a script runs; 0 for never. */
     public static final Directive<Long> BUSY_REPLY_THRESHOLD =
             ALL.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE, "lua-time-limit");
     /** The letters of {@link EventClass}. */
     public static final Directive<String> NOTIFY_KEYSPACE_EVENTS =
             ALL.add(new Directive<>("notify-keyspace-events", "", new EventClass.Letters()));
-    /** 0 for no limit. */
+    /** Maximum keys in the client tracking table; 0 for no limit. */
     public static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
             ALL.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
-    /** Milliseconds; 0 for off. */
+    /** Minimum latency in milliseconds that the latency monitor records; 0 turns it off. */
     public static final Directive<Long> LATENCY_MONITOR_THRESHOLD =
             ALL.number("latency-monitor-threshold", 0, 0, Long.MAX_VALUE);
 
@@ -144,18 +143,18 @@ public final class Directives {
             "allkeys-lfu",
             "allkeys-random",
             "noeviction");
-    /** Minutes; 0 for never. */
+    /** Minutes after which a key's LFU counter decays; 0 for never. */
     public static final Directive<Long> LFU_DECAY_TIME = ALL.number("lfu-decay-time", 1, 0, MAX_INT);
 
     public static final Directive<Long> LFU_LOG_FACTOR = ALL.number("lfu-log-factor", 10, 0, MAX_INT);
-    /** Not of redis-server: bytes that one script or library may use. Clients cannot raise it, because nodes share a process. */
+    /** Not in redis-server: bytes that one script or library may use. Clients cannot raise it, because nodes share a process. */
     public static final Directive<Long> CLUSTERARIUM_SCRIPT_MEMORY = ALL.size(
                     "clusterarium-script-memory", 64L << 20, 1L << 20, 1L << 30)
             .fixed();
-    /** Not of redis-server: a node listens on and talks to its own machine only unless this says yes. */
+    /** Not in redis-server: unless this is yes, a node listens on and connects to its own machine only. */
     public static final Directive<Boolean> CLUSTERARIUM_ALLOW_REMOTE =
             ALL.yesNo("clusterarium-allow-remote", false).fixed();
-    /** Not of redis-server: which server's commands, replies and formats the node has. */
+    /** Not in redis-server: the server version whose commands, replies and formats the node emulates. */
     public static final Directive<ServerVersion> ANSWER_AS =
             ALL.add(new Directive<>("clusterarium-answer-as", ServerVersion.REDIS_7_0, new SpecialTypes.Version())
                     .fixed()

@@ -21,7 +21,7 @@ public enum EventClass {
     KEYEVENT('E'),
     KEY_MISS('m');
 
-    /** What {@code A} stands for. */
+    /** The letters that the alias {@code A} stands for. */
     private static final String ALL = "g$lshzxetd";
 
     private final char letter;
@@ -30,12 +30,12 @@ public enum EventClass {
         this.letter = letter;
     }
 
-    /** Whether a value of the directive has it. */
+    /** Whether a value of {@code notify-keyspace-events} includes this class. */
     public boolean isIn(String letters) {
         return letters.indexOf(letter) >= 0 || (letters.indexOf('A') >= 0 && ALL.indexOf(letter) >= 0);
     }
 
-    /** The type of the directive. */
+    /** Parses and normalizes the value of {@code notify-keyspace-events}. */
     static final class Letters extends DirectiveType<String> {
         @Override
         String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {

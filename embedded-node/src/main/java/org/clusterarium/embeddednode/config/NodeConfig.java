@@ -4,7 +4,7 @@ package org.clusterarium.embeddednode.config;
 public interface NodeConfig {
     <T> T get(Directive<T> directive);
 
-    /** Whether it is the configuration of a Sentinel rather than of a server with keys. */
+    /** Whether this is the configuration of a Sentinel rather than of a data server. */
     default boolean isForSentinel() {
         return false;
     }

@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lines of which a file may have many of a kind: {@code user …} and {@code sentinel <option> …}. New ones take the places of old ones of their kind. */
+/**
+ * The lines that a configuration file may have many of: {@code user …} and {@code sentinel <option> …}. CONFIG REWRITE puts new ones in place of old ones of their
+ * kind.
+ */
 final class RepeatedLines {
     static final String SENTINEL = "sentinel";
 
@@ -38,7 +41,7 @@ final class RepeatedLines {
         return lines == null ? null : lines.poll();
     }
 
-    /** Those that found no place. */
+    /** The lines not yet taken, which are appended to the file. */
     List<String> rest() {
         List<String> rest = new ArrayList<>();
         left.values().forEach(rest::addAll);

@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param number in the file, from 1
  * @param text the whole line
- * @param words behind {@code sentinel}
+ * @param words the words after {@code sentinel}
  */
 public record SentinelLine(int number, String text, List<String> words) {
-    /** The report with which a server ends that cannot start from this line. */
+    /** The fatal configuration error for this line, as redis-server reports it. */
     public ConfigException wrong(String problem) {
         return ConfigFile.report(number, text, problem);
     }

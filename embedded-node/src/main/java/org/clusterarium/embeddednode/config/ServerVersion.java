@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The servers whose behaviour a node can have; {@code clusterarium-answer-as} chooses one. In the order in which they appeared. */
+/** The server versions that a node can emulate, in order of release; {@code clusterarium-answer-as} chooses one. */
 public enum ServerVersion {
     REDIS_7_0("redis-7.0", "redis", "7.0.15", "7.0.15"),
     REDIS_8_0("redis-8.0", "redis", "8.0.6", "8.0.6"),
@@ -27,12 +27,12 @@ public enum ServerVersion {
         return label;
     }
 
-    /** The name that HELLO tells: {@code redis} or {@code valkey}. */
+    /** The server name in the reply to HELLO: {@code redis} or {@code valkey}. */
     public String server() {
         return server;
     }
 
-    /** The version that HELLO tells, e.g. {@code 9.1.2}. */
+    /** The version in the reply to HELLO, e.g. {@code 9.1.2}. */
     public String version() {
         return version;
     }
@@ -46,7 +46,7 @@ public enum ServerVersion {
         return this == VALKEY_9_1;
     }
 
-    /** Whether it has what came after redis-server 7.0: fields of hashes that expire, CLIENT SETINFO, shard ids. */
+    /** Whether it has the features added after redis-server 7.0: hash field expiration, CLIENT SETINFO, shard ids. */
     public boolean isNewerThanRedis7() {
         return this != REDIS_7_0;
     }

@@ -120,7 +120,7 @@ final class SpecialTypes {
         }
     }
 
-    /** One of the servers whose behaviour a node can have. */
+    /** One of the server versions that a node can emulate. */
     static final class Version extends DirectiveType<ServerVersion> {
         @Override
         ServerVersion parse(List<String> arguments, @Nullable ServerVersion earlier) throws ConfigException {

@@ -2,20 +2,20 @@ package org.clusterarium.embeddednode.config;
 
 /** The directives of TLS, as in redis-server 7.0. Unlike there, CONFIG SET cannot change ports and certificates. Files are PEM. */
 public final class TlsDirectives {
-    /** 0 for no TLS. */
+    /** The TLS port; 0 for no TLS. */
     public final Directive<Long> port;
 
     /** The node's certificate. */
     public final Identity server;
 
-    /** What the node shows when it connects to another; if the file is empty, {@link #server}. */
+    /** The certificate that the node presents when it connects to another; {@link #server} is used if its file is not set. */
     public final Identity client;
 
     public final Directive<String> caCertFile;
     public final Directive<String> caCertDir;
     /** Whether clients need a certificate: {@code yes}, {@code no} or {@code optional}. The bus always needs one. */
     public final Directive<String> authClients;
-    /** Such as {@code TLSv1.2 TLSv1.3}; empty for those two. */
+    /** The enabled protocols, such as {@code TLSv1.2 TLSv1.3}; empty for those two. */
     public final Directive<String> protocols;
     /** Whether a replica or a Sentinel connects with TLS. */
     public final Directive<Boolean> replication;

@@ -3,12 +3,12 @@ package org.clusterarium.embeddednode.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The users of a node and who is let in (acl.c). */
+/** The ACL users of a node, and client authentication (acl.c). */
 public interface AccessService {
-    /** Makes a client that connected or sent RESET the user {@code default}, who is let in at once when no password is needed. */
+    /** Sets a new client, or one that sent RESET, to the user {@code default}. It is authenticated at once if no password is needed. */
     void begin(Client client);
 
-    /** Lets the client in as that user; false if the password is wrong or there is no such user, or a disabled one, which is then noted. */
+    /** Authenticates the client as this user. Returns false, and records the failure, if the password is wrong or the user is unknown or disabled. */
     boolean authenticate(Client client, byte[] command, byte[] user, byte[] password);
 
     /** Whether clients need not authenticate. */
@@ -22,16 +22,16 @@ public interface AccessService {
         return !client.authenticated && !isOpen();
     }
 
-    /** CONFIG SET gave another password, or none, to the user {@code default}. */
+    /** Applies a new {@code requirepass} from CONFIG SET to the user {@code default}; empty for no password. */
     void passwordChanged(String requirepass);
 
     /** Whether there is a user of that name. */
     boolean exists(String user);
 
-    /** Whether the user of the client may run that call and besides read every key there is. */
+    /** Whether the client's user may run this command and may also read all keys. */
     boolean mayReadAllKeys(Client client, byte[][] args);
 
-    /** What {@code user} lines of the configuration file say of the users; null when they are kept in a file of their own. */
+    /** The users as {@code user} lines for the configuration file; null if they are kept in an ACL file. */
     @Nullable
     List<String> configurationLines();
 }

@@ -22,7 +22,7 @@ public final class Client {
 
     public boolean authenticated;
 
-    /** Who it is; null for the master link and for files, which may do everything. */
+    /** The client's ACL user; null for the master link and for loading files, which may do everything. */
     public @Nullable User user;
 
     public String name = "";
@@ -30,7 +30,7 @@ public final class Client {
     public boolean readOnly;
     /** ASKING was sent: valid for the next command only. */
     public boolean asking;
-    /** It sent PSYNC: gets the replication stream. */
+    /** The client sent PSYNC, and gets the replication stream. */
     public boolean isReplica;
     /** Commands come from our master: never redirected, never answered, never refused as read-only. */
     public boolean isMasterLink;
@@ -40,28 +40,28 @@ public final class Client {
 
     public boolean blocked;
 
-    /** Ends its block from outside: with that error, or as its timeout would for null. Null where it cannot be ended. */
+    /** Unblocks the client from outside: with the given error, or as if timed out for null. Null if the block cannot be ended. */
     public @Nullable Consumer<@Nullable String> endBlock;
 
     /** It sent MONITOR. */
     public boolean isMonitor;
 
-    /** What it queues since MULTI, null outside of a transaction. */
+    /** The commands queued since MULTI; null outside a transaction. */
     public @Nullable Transaction transaction;
 
     /** A key that it watches was changed: its next EXEC does nothing. */
     public boolean watchBroken;
 
-    /** Channels it subscribed to. */
+    /** Number of channels it subscribed to. */
     public int channels;
 
-    /** Patterns it subscribed to. */
+    /** Number of patterns it subscribed to. */
     public int patterns;
 
-    /** Sharded channels it subscribed to. */
+    /** Number of sharded channels it subscribed to. */
     public int shardedChannels;
 
-    /** A transaction runs: commands that would block answer as if their time were over ({@code CLIENT_DENY_BLOCKING}). */
+    /** Set in a transaction or script: blocking commands reply as if they had timed out ({@code CLIENT_DENY_BLOCKING}). */
     public boolean mayNotBlock;
 
     public boolean closing;
@@ -71,7 +71,7 @@ public final class Client {
     /** CLIENT NO-EVICT ON was sent. */
     public boolean noEvict;
 
-    /** What CLIENT SETINFO told of its library. */
+    /** The library name from CLIENT SETINFO. */
     public String libraryName = "";
 
     public String libraryVersion = "";
@@ -100,16 +100,16 @@ public final class Client {
     /** Null unless it sent CLIENT TRACKING ON. */
     public @Nullable TrackingMode tracking;
 
-    /** The driver was told not to read on. */
+    /** Whether the driver was asked to stop reading from this connection. */
     public boolean suspended;
 
     /** Which replies a client wants (CLIENT REPLY). */
     public enum ReplyMode {
         ON,
         OFF,
-        /** Not for the command that chose it and the next one. */
+        /** No reply to CLIENT REPLY SKIP itself, nor to the next command. */
         SKIP_NEXT,
-        /** Not for the command that runs now. */
+        /** No reply to the current command. */
         SKIP
     }
 
@@ -119,7 +119,7 @@ public final class Client {
         this.localAddress = localAddress;
     }
 
-    /** The client that sends the commands of a script for this one. It has no connection. */
+    /** Creates the pseudo-client that runs a script's commands on behalf of this one. It has no connection. */
     public Client forScript() {
         Client inner = new Client(0, "lua", "");
         inner.scriptCaller = this;

@@ -13,7 +13,7 @@ public interface Clients {
     /** Emits what is in the client's reply buffer; for replies written outside of the client's own command (WAIT, replication stream). */
     void flush(Client client);
 
-    /** As {@link #flush}, at the end of the step: several messages leave together, behind the replies written before them. */
+    /** As {@link #flush}, but at the end of the step, so that several messages leave together after the replies written before them. */
     void flushLater(Client client);
 
     /** Sends a message that no command has asked for. While a command of that client runs, the message waits for its reply. */
@@ -22,7 +22,7 @@ public interface Clients {
     /** Closes a client after its pending output was sent. */
     void close(Client client);
 
-    /** Until then commands with the WRITE flag wait (all commands if {@code all}); a manual fail-over or CLIENT PAUSE. */
+    /** Pauses commands with the WRITE flag until this time, or all commands if {@code all}. For a manual failover or CLIENT PAUSE. */
     void pauseUntil(long unixMillis, boolean all);
 
     void unpause();
@@ -30,12 +30,12 @@ public interface Clients {
     /** Whether writes wait at this moment. */
     boolean writesPaused();
 
-    /** From now on no command of a client but of replicas runs, until {@link #release}; independent of pauses. */
+    /** Holds back the commands of all clients except replicas until {@link #release}. Independent of pauses. */
     void hold();
 
     void release();
 
-    /** Between {@link #hold} and {@link #release}: what a command writes is yet to come. */
+    /** Whether clients are held, between {@link #hold} and {@link #release}. The holding command, such as MIGRATE, has yet to make its writes. */
     boolean isHeld();
 
     /** Blocks a client: its later commands wait until {@link #unblock}. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the rest of a node needs of its cluster part (package cluster). */
+/** The cluster part of a node (package cluster), as the node's other parts use it. */
 public interface ClusterService {
     /**
      * Decides who serves a command (fact sheet section 12; {@code getNodeByQuery} in cluster.c).
@@ -18,14 +18,14 @@ public interface ClusterService {
     /** Handles Tick, BusAccepted, BusConnected, BusReceived and BusClosed, and the peer links that it opened. */
     void handle(Input input);
 
-    /** Replication tells that its offset base, link or role details changed in a way that the cluster's headers carry. */
+    /** The cluster node id of this node. */
     String myId();
 
     /** Id of the master this node replicates, null when it is a master. */
     @Nullable
     String myMasterId();
 
-    /** Publishes a message to the subscribers of other nodes: of all, or of this shard. */
+    /** Publishes a message to the subscribers on other nodes: on all of them, or only in this shard if {@code sharded}. */
     void publish(byte[] channel, byte[] message, boolean sharded);
 
     /** Whether this node or its master owns the slot. */
@@ -37,19 +37,16 @@ public interface ClusterService {
     /** The text of nodes.conf, as {@link Effect.SaveClusterConfig} describes it. */
     Supplier<String> configText();
 
-    /** Links of the bus, inbound and outbound. */
+    /** The number of cluster bus links, inbound and outbound. */
     int linkCount();
 
     /** CLUSTER with its sub-commands, ASKING, READONLY and READWRITE; the core adds them to the command table. */
     List<CommandSpec> commands();
 
-    /**
-     * This node changed its dataset by a command: a write that others may have to get, because its slot is on its way to them. Called for every
-     * write; what it was about is only looked up where that matters.
-     */
+    /** Called after every write command, so that it can be forwarded if its slot is migrating. Its keys are looked up only when that matters. */
     default void written(byte[][] command) {}
 
-    /** Where commands on keys of a slot are counted; null for a server that does not know CLUSTER SLOT-STATS. */
+    /** The per-slot command statistics; null for a server version without CLUSTER SLOT-STATS. */
     default @Nullable SlotUsage usage() {
         return null;
     }

@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 public interface CommandCall {
     Client client();
 
-    /** Name first. Handlers must not modify the arrays. */
+    /** The arguments, command name first. Handlers must not modify the arrays. */
     byte[][] args();
 
     default ReplyWriter reply() {
@@ -23,7 +23,7 @@ public interface CommandCall {
         return keyspace().db(client().db);
     }
 
-    /** Whether EXEC or a script runs it: their other commands belong together with it. */
+    /** Whether the call runs inside EXEC or a script, and so is atomic with their other commands. */
     boolean inTransaction();
 
     /** Reports changes to the dataset; a call with changes is propagated verbatim unless {@link #propagateInstead} was used. */
@@ -32,21 +32,21 @@ public interface CommandCall {
     /** Replaces the propagation of this call, e.g. EXPIRE by PEXPIREAT; may be called several times, in order. */
     void propagateInstead(byte[]... command);
 
-    /** The call goes to replicas as it is, but not to the AOF: a message rather than a write. */
+    /** Propagates the call unchanged to replicas but not to the AOF, as for a published message. */
     void propagateToReplicas();
 
-    /** Its reply repeats the error of a command of its script, which the statistics have counted. */
+    /** Marks the error reply as already counted in the statistics, because it repeats the error of a command in its script. */
     void errorIsCounted();
 
     /** Nothing of this call is propagated. */
     void propagateNothing();
 
-    /** What this call changes does not count for WATCH, as changes to the groups of a stream do not (no signalModifiedKey, t_stream.c). */
+    /** Keeps this call's changes from breaking WATCH, as for changes to stream consumer groups (no signalModifiedKey, t_stream.c). */
     void keepWatchers();
 
     /** As {@link #keepWatchers()}, for one of its keys. */
     void keepWatchers(byte[] key);
 
-    /** The node will sleep for this call. That counts as its duration. */
+    /** Declares that the node will sleep this long for this call, which counts as its duration. */
     void sleeps(long micros);
 }

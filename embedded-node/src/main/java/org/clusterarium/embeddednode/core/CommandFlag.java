@@ -22,6 +22,6 @@ public enum CommandFlag {
     MOVABLEKEYS,
     NO_MULTI,
     ALLOW_BUSY,
-    /** Known by name only and refused; COMMAND does not list it. Not of redis-server. */
+    /** Known by name only and refused; COMMAND does not list it. Not a flag of redis-server. */
     NOT_OFFERED
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param name lower case; {@code container|sub} for a sub-command, whose arity counts the container's name too
  * @param arity number of arguments including the name; negative: at least that many
  * @param keys where the keys are among the arguments
- * @param doc what COMMAND DOCS tells
+ * @param doc what COMMAND DOCS returns
  */
 public record CommandSpec(String name, int arity, Set<CommandFlag> flags, Keys keys, Doc doc, CommandHandler handler) {
     /**
@@ -19,7 +19,7 @@ public record CommandSpec(String name, int arity, Set<CommandFlag> flags, Keys k
      * @param first position of the first key, 0 if none
      * @param last position of the last key, negative counts from the end
      * @param step distance between keys
-     * @param finder finds all keys where some have no fixed place; null where all have
+     * @param finder finds the keys if some have no fixed position; otherwise null
      */
     public record Keys(
             int first, int last, int step, @Nullable KeyFinder finder) {

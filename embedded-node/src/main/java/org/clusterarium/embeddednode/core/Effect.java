@@ -6,8 +6,8 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * What a node asks of its driver. Effects of a step are carried out in order: what must be on disk before another node hears of it
- * (a vote, an acknowledged write with {@code appendfsync always}) comes before the message that tells it.
+ * An action that a node asks its driver to carry out. The effects of a step run in order.
+ * Data that must be on disk first (a vote, an acknowledged write with {@code appendfsync always}) precedes the message that announces it.
  */
 public sealed interface Effect {
     /** Bytes for a client (replies, or the replication stream to a replica). The driver owns the array from now on. */
@@ -17,12 +17,12 @@ public sealed interface Effect {
     record CloseClient(long client) implements Effect {}
 
     /**
-     * The client is authenticated, or needs not be: the driver tells its {@link org.clusterarium.embeddednode.resp.RequestDecoder}, which
-     * until then takes small commands only.
+     * The client is authenticated, or need not be. The driver informs its {@link org.clusterarium.embeddednode.resp.RequestDecoder}, which until then accepts only
+     * small commands.
      */
     record ClientAuthenticated(long client) implements Effect {}
 
-    /** The client subscribed to something, or to nothing any more: its output is bounded as that of a subscriber. */
+    /** The client became a subscriber, or stopped being one. This decides which output buffer limit applies. */
     record ClientSubscribes(long client, boolean subscribed) implements Effect {}
 
     /** Stop or resume reading from a client (it is blocked or paused). */
@@ -50,11 +50,10 @@ public sealed interface Effect {
     record ClosePeerLink(long link) implements Effect {}
 
     /**
-     * Give nodes.conf this text as a whole before the next effect; a killed process leaves the old text or the new one. With fsync it survives
-     * a crash of the machine too.
+     * Replace nodes.conf atomically before the next effect; a killed process leaves the old text or the new one. With fsync it also survives a machine crash.
      *
-     * @param text is made when it is asked for, on the thread of the node. What the node says of itself is from this step. What it knows of other nodes
-     *     may be newer, because it would hear that again
+     * @param text built on demand, on the node's thread. The node's own entry is from this step; those of other nodes may be newer, because gossip would restore
+     *     them
      */
     record SaveClusterConfig(Supplier<String> text, boolean fsync) implements Effect {}
 
@@ -62,20 +61,21 @@ public sealed interface Effect {
     record AppendAof(byte[] bytes) implements Effect {}
 
     /**
-     * An image of the dataset begins that will be the RDB file {@code dir/dbfilename}. Its {@link ImagePart}s and {@link CompleteImage} follow,
-     * or {@link AbandonImage}; one image is made at a time, each with a number of its own. Every part is answered by
-     * {@link Input.ImagePartWritten}, the image by one {@link Input.ImageAnswered} as soon as it is in its place or has failed.
+     * Start an image of the dataset that will become the RDB file {@code dir/dbfilename}. {@link ImagePart}s and {@link CompleteImage} follow, or
+     * {@link AbandonImage}.
+     * Only one image is written at a time, each with its own number.
+     * Each part is answered by {@link Input.ImagePartWritten}, and the image by one {@link Input.ImageAnswered} once it is installed or has failed.
      */
     record BeginRdb(long image) implements Effect {}
 
     /** As {@link BeginRdb} for an image that will be the base of the AOF: an RDB image or commands. */
     record BeginAof(long image, boolean asRdb, AofIncrement increment) implements Effect {}
 
-    /** Where {@link AppendAof} writes to from the beginning of a new base on. */
+    /** Where {@link AppendAof} writes once a new AOF base has been started. */
     enum AofIncrement {
-        /** To another increment of the present AOF, which is valid whether the base comes or not. */
+        /** To a new increment of the current AOF, which stays valid whether or not the new base is completed. */
         CONTINUED,
-        /** To an increment that takes the place of the present AOF together with the base, and goes away if that does not come. */
+        /** To an increment that replaces the current AOF together with the new base, and is discarded if the base is not completed. */
         AFTERWARDS,
         /** Nothing is appended: only the base changes. */
         NONE
@@ -112,7 +112,7 @@ public sealed interface Effect {
     /** The process must end with this exit code, after earlier effects are carried out. */
     record Exit(int code) implements Effect {}
 
-    /** Read the AOF or the RDB file again; the answer is {@link Input.DatasetFound}, empty if they cannot be read. */
+    /** Read the AOF or the RDB file again. Answered by {@link Input.DatasetFound}, which is empty if they cannot be read. */
     record ReadDataset(boolean aof) implements Effect {}
 
     /** Block the node for a while, as DEBUG SLEEP does. */
@@ -121,6 +121,6 @@ public sealed interface Effect {
     /** A line for the log. */
     record Log(LogLevel level, String text) implements Effect {}
 
-    /** Something worth drawing; ignored by drivers without observers. */
+    /** An event for the visualization; ignored by drivers without observers. */
     record Trace(TraceEvent event) implements Effect {}
 }

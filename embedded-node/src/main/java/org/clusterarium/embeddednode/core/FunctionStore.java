@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.core;
 
 import java.util.List;
 
-/** The libraries of functions, as files and replicas get them. */
+/** The function libraries, as they are saved to files and sent to replicas. */
 public interface FunctionStore {
     /** The code of each library, with its shebang. */
     List<byte[]> code();

@@ -45,7 +45,7 @@ public interface HostFacts {
         return 0;
     }
 
-    /** Processor time in microseconds, as far as the system tells it. The keys are those of INFO, such as {@code sys} for {@code used_cpu_sys}. */
+    /** Processor time in microseconds, as far as the system reports it. The keys are those of INFO, such as {@code sys} for {@code used_cpu_sys}. */
     default Map<String, Long> cpuMicros() {
         return Map.of("user", 0L);
     }
@@ -55,7 +55,7 @@ public interface HostFacts {
         return null;
     }
 
-    /** Numbers for the nodes of a cluster: new ones, or those that all nodes of a simulation share. */
+    /** The numbering of cluster nodes: a new one, or the one that all nodes of a simulation share. */
     default NodeNumbers nodeNumbers() {
         return new NodeNumbers();
     }

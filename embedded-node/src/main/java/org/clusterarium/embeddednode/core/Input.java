@@ -5,9 +5,9 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that can happen to a node. A driver turns sockets, timers and files into inputs; {@link NodeCore#step} answers with
- * {@link Effect}s. Clients and inbound links are numbered by the driver with negative numbers, outbound links (bus, master and peer links, each counted by itself)
- * by the core with positive ones; a number is never used twice.
+ * Everything that can happen to a node. A driver turns sockets, timers and files into inputs; {@link NodeCore#step} answers with {@link Effect}s. Clients and
+ * inbound links are numbered by the driver with negative numbers, outbound links (bus, master and peer links, each kind counted separately) by the core with
+ * positive ones; a number is never used twice.
  */
 public sealed interface Input {
     /** Time has passed. The driver sends one at least every 100 ms; the core decides which of its timers are due. */
@@ -57,7 +57,7 @@ public sealed interface Input {
     /** A script of {@link Effect.RunScript} runs as that process. Not sent for one that could not be started. */
     record ScriptStarted(long script, long processId) implements Input {}
 
-    /** A script has ended, or could not be started (2). An exit code above 128 stands for that signal. */
+    /** A script has ended. Exit code 2 means that it could not be started; a code above 128 stands for a signal. */
     record ScriptEnded(long script, int exitCode) implements Input {}
 
     /** The process was asked to end (SIGTERM): same as SHUTDOWN without arguments. */
@@ -72,13 +72,10 @@ public sealed interface Input {
     /** A part of an image is written: the next one may come. */
     record ImagePartWritten(long image) implements Input {}
 
-    /** The image of {@link Effect.BeginRdb} or {@link Effect.BeginAof} is in its place, or has failed for that reason and left no trace. */
+    /** The image of {@link Effect.BeginRdb} or {@link Effect.BeginAof} is installed, or has failed and left nothing behind. {@code failure} is null on success. */
     record ImageAnswered(long image, @Nullable String failure) implements Input {}
 
-    /**
-     * What {@link Effect.AppendAof} wrote last is on no disk for that reason and will be tried again; or, without a reason, it can be written again. Given
-     * when it changes.
-     */
+    /** The AOF's write status changed. With a {@code failure}, the last {@link Effect.AppendAof} is not on disk and will be retried; null means writes work again. */
     record AofWritten(@Nullable String failure) implements Input {}
 
     /** What the file of {@code aclfile} holds; null with the problem when it cannot be read. One answer per effect, in order. */
@@ -87,6 +84,6 @@ public sealed interface Input {
     /** The file of {@code aclfile} was replaced, or could not be: the problem is then not empty. */
     record AclFileSaved(String problem) implements Input {}
 
-    /** The file of {@link Effect.RewriteConfigFile} is written, or is as it was for that reason. One answer per effect, in order. */
+    /** The result of {@link Effect.RewriteConfigFile}. With a {@code failure}, the file is unchanged. One answer per effect, in order. */
     record ConfigFileAnswered(@Nullable String failure) implements Input {}
 }

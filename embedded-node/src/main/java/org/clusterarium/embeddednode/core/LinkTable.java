@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What belongs to a link or client, by its number. It is small and its look-ups touch little memory, which bounds the speed of clusters with thousands of nodes in
- * one process: there, each pair of nodes has four entries in such tables. Links are numbered one after the other, so that neighbours are mostly there together: they
- * share a block, and only blocks are looked up by a hash.
+ * A compact map from link or client numbers to values. Each pair of nodes has four entries in such tables,\nso their memory traffic limits the speed of clusters
+ * with thousands of nodes in one process.
+ * Links are numbered consecutively, so neighbouring numbers share a block, and only blocks are hashed.
  *
- * @param <V> what is kept
+ * @param <V> the type of the values
  */
 public final class LinkTable<V> {
     private static final int BLOCK_BITS = 4;
@@ -18,9 +18,9 @@ public final class LinkTable<V> {
     /** The golden ratio as a fraction of 2^64: numbers that follow each other are spread evenly (Fibonacci hashing). */
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
-    /** The number of each block: the numbers in it without their last bits. */
+    /** The key of each block: its link numbers without their low bits. */
     private long[] numbers = new long[SMALLEST];
-    /** Null where no block is; whichever found no room where its number belongs is in one of the next places. */
+    /** The hash table of blocks, with linear probing; null marks an empty bucket. */
     private Object[] @Nullable [] blocks = new Object[SMALLEST][];
 
     private int blocksUsed;
@@ -30,21 +30,21 @@ public final class LinkTable<V> {
         return size;
     }
 
-    /** Null if there is nothing under that number. */
+    /** The value for this number; null if there is none. */
     @SuppressWarnings("unchecked")
     public @Nullable V get(long number) {
         Object[] block = blocks[place(number >> BLOCK_BITS)];
         return block == null ? null : (V) block[within(number)];
     }
 
-    /** Replaces what was there. */
+    /** Sets the value for this number, replacing any earlier one. */
     public void put(long number, V value) {
         Object[] block = blockFor(number >> BLOCK_BITS);
         size += block[within(number)] == null ? 1 : 0;
         block[within(number)] = value;
     }
 
-    /** Answers what was there, null if nothing was. */
+    /** Removes the value for this number and returns it; null if there was none. */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(long number) {
         int place = place(number >> BLOCK_BITS);
@@ -110,7 +110,7 @@ public final class LinkTable<V> {
         return blocks[place];
     }
 
-    /** Where the block is, or would be. */
+    /** The bucket that holds this block, or the empty one where it would go. */
     private int place(long number) {
         int place = home(number);
         while (blocks[place] != null && numbers[place] != number) {
@@ -127,7 +127,7 @@ public final class LinkTable<V> {
         return place + 1 & blocks.length - 1;
     }
 
-    /** Moves up whichever would no longer be found behind an empty place. */
+    /** After a removal, shifts back the blocks that probing would no longer find behind the empty bucket. */
     private void closeGap(int emptied) {
         int gap = emptied;
         for (int place = next(gap); blocks[place] != null; place = next(place)) {

@@ -17,7 +17,7 @@ public enum LogLevel {
         this.mark = mark;
     }
 
-    /** Whether a server writes such lines. */
+    /** Whether the configured {@code loglevel} includes this level. */
     public boolean isWanted(NodeConfig config) {
         return switch (config.get(Directives.LOGLEVEL).toLowerCase(Locale.ROOT)) {
             case "debug" -> true;

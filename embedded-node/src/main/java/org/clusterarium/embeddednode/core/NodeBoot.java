@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What a node starts from.
  *
  * @param config file and command line, already merged
- * @param seed of all its chance
+ * @param seed seed of all its random numbers
  * @param nodesConf content of {@code cluster-config-file}, null when there is none
  * @param host the process around it
  * @param nowMicros Unix time

@@ -4,7 +4,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of a server with keys share besides what every server has: the dataset, and what stores and copies it. */
+/** The services that the parts of a data server share, in addition to those of every server: keyspace, persistence, replication and cluster. */
 public interface NodeEnvironment extends ServerEnvironment {
     Keyspace keyspace();
 
@@ -22,7 +22,7 @@ public interface NodeEnvironment extends ServerEnvironment {
      */
     void saveClusterConfig(boolean fsync);
 
-    /** What commands are told that must not run in the middle of a slow script; null while none runs. */
+    /** The BUSY error for commands that must not run during a slow script; null while none runs. */
     @Nullable
     String busy();
 
@@ -53,12 +53,12 @@ public interface NodeEnvironment extends ServerEnvironment {
         commands.run();
     }
 
-    /** A command that blocked its client until the driver had done something has its reply: the client's transaction goes on, or its next commands. */
+    /** Resumes a client whose command waited for the driver and now has its reply. Its transaction, or its next commands, continue. */
     default void resume(Client client) {
         clients().unblock(client);
     }
 
-    /** A message that another node published, for the subscribers of this one. */
+    /** Delivers a message that another node published to the subscribers of this one. */
     default void published(byte[] channel, byte[] message, boolean sharded) {}
 
     /** Numbers for the nodes of the cluster, shared by all that run in one simulation. */

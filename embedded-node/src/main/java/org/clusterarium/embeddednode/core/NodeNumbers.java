@@ -10,50 +10,50 @@ import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers for nodes, from 0, in the order in which they were first heard of. Tables by number take little memory; the nodes of a simulation share the numbers, so that
- * an id is looked up where all others looked it up just before. Not for several threads.
+ * Assigns numbers to node ids, from 0 in order of first appearance, and interns data about the nodes. Tables indexed by number take little memory.
+ * All nodes of a simulation share one instance, so that look-ups hit the CPU cache. Not thread-safe.
  */
 public final class NodeNumbers {
-    /** Three quarters of the places stay empty, so that nearly every look-up reads one. */
+    /** Minimum ratio of buckets to ids. With three quarters empty, nearly every look-up reads only one. */
     private static final int ROOM = 4;
 
-    /** So many different things that are said of a node can be found again by {@link #worded}: usually as a master and as a replica. */
+    /** Maximum gossip variants per node that {@link #worded} can return. Usually there are two: as a master and as a replica. */
     public static final int WORDINGS = 3;
 
     private static final int OPINIONS = 4;
 
-    /** An id whose place was taken is in one of the next places. */
+    /** The hash table of ids, with linear probing. */
     private @Nullable NodeId[] ids = new @Nullable NodeId[64];
 
     private int[] numbers = new int[ids.length];
     private int size;
     private final BitSet scratch = new BitSet();
-    /** By number, {@link #OPINIONS} places for each: what was said of it lately, for while a node fails, some say so, some suspect it, and some know nothing yet. */
+    /** The recent gossip entries, {@link #OPINIONS} per node number. While a node fails, some report it as failed, some as suspected, and some as healthy. */
     private @Nullable GossipSubject[] lately = new @Nullable GossipSubject[OPINIONS * ids.length];
-    /** Which of those places is used next. */
+    /** Which of a node's recent entries is overwritten next. */
     private int turn;
 
-    /** By number, {@link #WORDINGS} and one place for each. */
+    /** The gossip variants, {@link #WORDINGS} + 1 entries per node number. */
     private @Nullable GossipSubject[] worded = new @Nullable GossipSubject[(WORDINGS + 1) * ids.length];
 
-    /** By number: one more than {@link #reporter}, or 0. */
+    /** By node number: its {@link #reporter} number plus one, or 0 if it has none. */
     private int[] reporters = new int[ids.length];
 
     private int reporterCount;
 
     private @Nullable SlotSet[] slots = new @Nullable SlotSet[ids.length];
 
-    /** An empty set for numbers that are noted for a moment: in a simulation all use the same one, which stays in fast memory. */
+    /** A cleared set for temporary use. All nodes of a simulation share it, so that it stays in the CPU cache. */
     public BitSet scratch() {
         scratch.clear();
         return scratch;
     }
 
     /**
-     * Gossip about a node: one object for all that say the same, so that it stays in fast memory.
+     * The interned gossip entry for a node: all senders with the same view share one object, which stays in the CPU cache.
      *
-     * @param number of the node
-     * @param flags of the node in their opinion
+     * @param number the node's number
+     * @param flags the node's flags in the sender's view
      */
     public GossipSubject subject(int number, NodeId id, BusAddress address, int flags) {
         int first = OPINIONS * number;
@@ -73,9 +73,9 @@ public final class NodeNumbers {
     }
 
     /**
-     * By what number {@link #worded} finds again what is said of a node.
+     * The variant number under which {@link #worded} finds this gossip entry; assigns one if it is new.
      *
-     * @return 1 … {@link #WORDINGS}; 0 if too many different things have been said of the node before
+     * @return 1 … {@link #WORDINGS}; 0 if the node has too many variants already
      */
     public int wording(GossipSubject said) {
         int first = (WORDINGS + 1) * said.number();
@@ -95,15 +95,15 @@ public final class NodeNumbers {
         return 0;
     }
 
-    /** What {@link #wording} was asked about. */
+    /** The gossip entry with this node number and the variant number from {@link #wording}. */
     public GossipSubject worded(int number, int wording) {
         return Objects.requireNonNull(worded[(WORDINGS + 1) * number + wording]);
     }
 
     /**
-     * The slots of a master: one object for all that know the same of it, for in a large simulation they would fill the memory.
+     * Interns the slots of a master: all nodes with the same view share one object, because copies would fill the memory of a large simulation.
      *
-     * @param number of the node
+     * @param number the master's number
      */
     public SlotSet slots(int number, SlotSet same) {
         if (number >= slots.length) {
@@ -118,10 +118,9 @@ public final class NodeNumbers {
     }
 
     /**
-     * Who says that others are down has a second number, from 0, in the order in which they were first asked for: only masters do so, so that tables of them take half of
-     * the room.
+     * A second number, from 0 in order of first use, for nodes that report failures. Only masters do, so tables indexed by it are half the size.
      *
-     * @param number of a node; a negative one is given back
+     * @param number a node's number; a negative one is returned unchanged
      */
     public int reporter(int number) {
         if (number < 0) {
@@ -166,7 +165,7 @@ public final class NodeNumbers {
         return numbers[place];
     }
 
-    /** The object that was first seen with this id, for a node that has a number: thousands of nodes that know each other need one each. */
+    /** The interned id of a node that has a number. Thousands of nodes that know each other then share one object per id. */
     public NodeId shared(NodeId id) {
         return Objects.requireNonNull(ids[place(id)]);
     }

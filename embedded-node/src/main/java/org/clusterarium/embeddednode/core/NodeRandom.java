@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.core;
 
-/** Seeded random numbers (SplitMix64): the only source of chance in a node, so that a seed replays a run. */
+/** Seeded random numbers (SplitMix64): the only source of randomness in a node, so that a seed replays a run. */
 public final class NodeRandom {
     private static final String HEX = "0123456789abcdef";
 

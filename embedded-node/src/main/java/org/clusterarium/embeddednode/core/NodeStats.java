@@ -11,22 +11,22 @@ public final class NodeStats {
     private static final int MAX_CODES = 128;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
-    /** What is counted. Those that INFO shows as they are have the name of their field. */
+    /** The counters. Those that INFO shows directly are named after their field. */
     public enum Count {
         TOTAL_CONNECTIONS_RECEIVED,
         REJECTED_CONNECTIONS,
         TOTAL_ERROR_REPLIES,
         /** Commands of the master or of the AOF that have failed. */
         UNEXPECTED_ERROR_REPLIES,
-        /** Commands have arrived from a client. */
+        /** Reads that delivered commands from a client. */
         TOTAL_READS_PROCESSED,
         /** Replies were handed to the driver. */
         TOTAL_WRITES_PROCESSED,
-        /** A replica got the whole dataset. */
+        /** Full syncs with replicas. */
         SYNC_FULL,
-        /** A replica went on where its link was cut. */
+        /** Accepted requests for a partial resync. */
         SYNC_PARTIAL_OK,
-        /** A replica wanted to go on, but had to begin anew. */
+        /** Denied requests for a partial resync. */
         SYNC_PARTIAL_ERR,
         EXPIRED_TIME_CAP_REACHED_COUNT,
         /** How long the timer has looked for expired keys. */
@@ -50,7 +50,7 @@ public final class NodeStats {
 
     private final Meter[] meters = {commands, input, output, replicationInput, replicationOutput};
 
-    /** A sum, and how fast it has grown in the last ticks. */
+    /** A total, and its rate per second over the last ticks. */
     public static final class Meter {
         private final long[] samples = new long[SAMPLES];
         private int next;
@@ -92,7 +92,7 @@ public final class NodeStats {
         return counts[count.ordinal()];
     }
 
-    /** An error reply with that code, e.g. {@code WRONGTYPE}. */
+    /** Counts an error reply with this code, e.g. {@code WRONGTYPE}. */
     public void error(String code) {
         add(Count.TOTAL_ERROR_REPLIES, 1);
         if (errorsByCode.size() < MAX_CODES || errorsByCode.containsKey(code)) {

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the rest of a node needs of its files: RDB and AOF (package persistence). The class is {@code PersistenceCore(NodeEnvironment)}. */
+/** The RDB and AOF persistence of a node (package persistence), as its other parts use it. The class is {@code PersistenceCore(NodeEnvironment)}. */
 public interface PersistenceService {
     /** Appends a write to the AOF when {@code appendonly yes}, and counts it for the save points. Not called while loading. */
     void append(int db, byte[][] command);

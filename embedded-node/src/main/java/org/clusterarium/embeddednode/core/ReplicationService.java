@@ -3,12 +3,12 @@ package org.clusterarium.embeddednode.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the rest of a node needs of its replication part (package replication). The class is {@code ReplicationCore(NodeEnvironment)}. */
+/** The replication part of a node (package replication), as its other parts use it. The class is {@code ReplicationCore(NodeEnvironment)}. */
 public interface ReplicationService {
     /** Whether this node follows a master, connected or not. */
     boolean isReplica();
 
-    /** {@code host:port} parts of the master followed, null for a master. */
+    /** The host of the master that this node follows; null for a master. */
     @Nullable
     String masterHost();
 
@@ -58,19 +58,19 @@ public interface ReplicationService {
     /** REPLICAOF, SLAVEOF, PSYNC, SYNC, REPLCONF, WAIT and ROLE; the core adds them to the command table. */
     List<CommandSpec> commands();
 
-    /** Whether every online replica acknowledged the stream up to there. */
+    /** Whether every online replica has acknowledged the stream up to this offset. */
     boolean replicasReached(long offset);
 
     /** Asks replicas to acknowledge now rather than within a second. */
     void requestAcknowledgements();
 
-    /** The dataset was loaded from a file of this history: partial resynchronisation may go on from there. Only while loading. */
+    /** Adopts the replication id and offset of a loaded file, so that a partial resync can continue from there. Only while loading. */
     void resumeHistory(String replicationId, long offset);
 
     /** Replication id that a saved dataset belongs to, null when nothing has been replicated. */
     @Nullable
     String historyId();
 
-    /** A client that may be a replica or wait for one is gone. */
+    /** Called when a client disconnects. It may have been a replica, or blocked in WAIT. */
     void clientClosed(Client client);
 }

@@ -18,7 +18,7 @@ public enum ScriptFlag {
         return word;
     }
 
-    /** Null for an unknown word. */
+    /** The flag with this name; null for an unknown one. */
     public static @Nullable ScriptFlag of(String word) {
         for (ScriptFlag flag : values()) {
             if (flag.word.equals(word)) {

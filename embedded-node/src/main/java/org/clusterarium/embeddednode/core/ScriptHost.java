@@ -10,7 +10,7 @@ public interface ScriptHost {
     /** Makes the interpreter of a node, when its first script arrives. */
     ScriptEngine newEngine(NodeConfig config);
 
-    /** Steps after which a script is ended. Without a clock, no client can send SCRIPT KILL in time. */
+    /** Maximum interpreter steps before a script is aborted. Without a clock, no client can send SCRIPT KILL in time. */
     default long mostSteps() {
         return 100_000_000;
     }

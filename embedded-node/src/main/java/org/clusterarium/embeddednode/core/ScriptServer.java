@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The node as a running script sees it. */
 public interface ScriptServer {
-    /** What all running code has, also a library that is being loaded. */
+    /** The services for all running code, including a library that is being loaded. */
     interface Supervisor {
         /** Steps of the interpreter between two calls of {@link #check}. */
         int STEPS = 20_000;

@@ -4,8 +4,8 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of every kind of server share, whether it keeps keys or not: time as of the current step, configuration, chance, clients, users,
- * and the way out for effects. What only a server with keys has is in {@link NodeEnvironment}.
+ * The services that the parts of every server share, Sentinels included: the current step's time, configuration, random numbers, clients, users and effects.
+ * Those of data servers only are in {@link NodeEnvironment}.
  */
 public interface ServerEnvironment {
     /** Unix time of the current step; never decreases. */
@@ -19,17 +19,17 @@ public interface ServerEnvironment {
 
     NodeRandom random();
 
-    /** {@code standalone}, {@code cluster} or {@code sentinel}, as HELLO and INFO tell it. */
+    /** {@code standalone}, {@code cluster} or {@code sentinel}, as HELLO and INFO report it. */
     String mode();
 
-    /** {@code master} or {@code replica} as HELLO tells it, null for a server that is neither. */
+    /** {@code master} or {@code replica} as HELLO reports it; null for a server that is neither. */
     @Nullable
     String role();
 
     /** The counters of INFO stats. */
     NodeStats stats();
 
-    /** The users, and who is let in. */
+    /** The ACL users and authentication. */
     default AccessService access() {
         throw new IllegalStateException("this node has no users");
     }

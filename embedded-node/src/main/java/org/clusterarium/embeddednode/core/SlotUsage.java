@@ -5,7 +5,7 @@ import java.util.Map;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 
-/** What commands on the keys of each hash slot cost, while {@code cluster-slot-stats-enabled} says yes (cluster_slot_stats.c of Valkey). */
+/** Counts CPU time and traffic per hash slot while {@code cluster-slot-stats-enabled} is yes (cluster_slot_stats.c of Valkey). */
 public final class SlotUsage {
     private static final long NANOS_PER_MICRO = 1000;
 
@@ -47,7 +47,7 @@ public final class SlotUsage {
         return bytes;
     }
 
-    /** A sign, the number and the line end. */
+    /** The size of a RESP length line: type character, number and CRLF. */
     private static int lengthLine(int number) {
         return 3 + Integer.toString(number).length();
     }
@@ -68,12 +68,12 @@ public final class SlotUsage {
         return cost(slot).bytesOut;
     }
 
-    /** The slot came or went. */
+    /** Clears the statistics of a slot that this node has gained or lost. */
     public void reset(int slot) {
         costs.remove(slot);
     }
 
-    /** CONFIG RESETSTAT. */
+    /** Clears all statistics, for CONFIG RESETSTAT. */
     public void reset() {
         costs.clear();
     }

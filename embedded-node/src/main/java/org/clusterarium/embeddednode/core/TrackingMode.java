@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** What a client has chosen with CLIENT TRACKING ON. Mutable, owned by the core. */
 public final class TrackingMode {
-    /** The shown id of the client that gets its messages; 0 for itself. */
+    /** The CLIENT ID of the client that receives its invalidation messages; 0 for itself. */
     public long redirect;
 
     /** The client of {@link #redirect} is gone. */

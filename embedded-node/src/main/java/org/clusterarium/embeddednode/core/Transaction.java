@@ -22,7 +22,7 @@ public final class Transaction {
     /** Some queued command is refused while the dataset is stale. */
     public boolean needsFreshData;
 
-    /** Some queued command is refused while the dataset is loaded. */
+    /** Some queued command is refused while the dataset is loading. */
     public boolean needsLoadedData;
 
     public void add(byte[][] command) {

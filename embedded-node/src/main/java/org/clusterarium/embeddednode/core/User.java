@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.core;
 
-/** Who a client is. What a user may do changes while clients are connected as that user. */
+/** The ACL user of a client. Its permissions can change while clients are connected as that user. */
 public interface User {
     /** As given to ACL SETUSER. */
     String name();

@@ -20,8 +20,8 @@ import org.clusterarium.embeddednode.core.StoredDataset.AofPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The multi-part AOF on disk: {@code appendonlydir/appendonly.aof.1.base.rdb}, {@code .1.incr.aof}, {@code .manifest} (aof.c of 7.0). A file is
- * complete before the manifest names it, and goes away when the manifest does not name it any more: at every moment the manifest lists a whole AOF.
+ * The multi-part AOF on disk: {@code appendonlydir/appendonly.aof.1.base.rdb}, {@code .1.incr.aof}, {@code .manifest} (aof.c of 7.0). A base is complete before the
+ * manifest lists it, and old files are deleted only after the manifest has replaced them. So the manifest always lists a complete AOF.
  */
 final class AofFiles implements Closeable {
     private final NodeConfig config;
@@ -29,7 +29,7 @@ final class AofFiles implements Closeable {
     private final ByteArrayOutputStream unwritten = new ByteArrayOutputStream();
     private AofManifest manifest = AofManifest.EMPTY;
     private @Nullable FileChannel increment;
-    /** What {@link #begin} was told of the base that is being made. */
+    /** The increment mode that {@link #begin} received for the running rewrite. */
     private AofIncrement rewriting = AofIncrement.NONE;
 
     private boolean unsynced;
@@ -65,7 +65,7 @@ final class AofFiles implements Closeable {
         }
     }
 
-    /** The one file that servers before 7.0 have becomes the base ({@code aofUpgradePrepare}); false when there is none. */
+    /** Upgrades a single-file AOF from before 7.0 by making it the base ({@code aofUpgradePrepare}); false if there is none. */
     private boolean adoptSingleFile() throws IOException {
         Path single = Path.of(config.get(Directives.DIR)).resolve(name());
         Path base = folder().resolve(name());
@@ -102,7 +102,7 @@ final class AofFiles implements Closeable {
     }
 
     /**
-     * A new base will follow: from now on commands go to another increment, which comes after it.
+     * Begins a rewrite. Unless the mode is NONE, commands now go to a new increment that will follow the new base.
      *
      * @return where to write the base
      */
@@ -146,7 +146,7 @@ final class AofFiles implements Closeable {
         manifest = successor;
     }
 
-    /** The base is on disk: it and the increment begun with it become the AOF, and the files before them go away ({@code backgroundRewriteDoneHandler}). */
+    /** Completes a rewrite: the new base and its increment become the AOF, and older files are deleted ({@code backgroundRewriteDoneHandler}). */
     void publish(Path base, boolean asRdb) throws IOException {
         long number = manifest.highest('b') + 1;
         String file = name() + "." + number + ".base." + (asRdb ? "rdb" : "aof");
@@ -170,7 +170,7 @@ final class AofFiles implements Closeable {
         return new AofManifest.Entry(file, number, 'i');
     }
 
-    /** What cannot be deleted now is tried again after the next rewrite. */
+    /** Deletes the history files. If that fails, it is retried after the next rewrite. */
     private void deleteHistory() {
         try {
             for (AofManifest.Entry entry : manifest.history()) {
@@ -178,12 +178,12 @@ final class AofFiles implements Closeable {
             }
             save(manifest.withoutHistory());
         } catch (IOException e) {
-            // The new AOF is in place; the manifest goes on naming what is to be deleted.
+            // The new AOF is in place; the manifest still lists the files to delete.
             return;
         }
     }
 
-    /** The new base will not come: the AOF is what the manifest lists. */
+    /** Cancels the rewrite; the AOF stays as the manifest lists it. */
     void abandon() {
         if (rewriting == AofIncrement.AFTERWARDS) {
             unwritten.reset();
@@ -207,8 +207,8 @@ final class AofFiles implements Closeable {
     }
 
     /**
-     * Hands appended bytes to the system; with {@code appendfsync always} returns when they are on disk ({@code flushAppendOnlyFile}). What could not be
-     * written stays here for the next time.
+     * Writes the buffered commands to the file, and syncs with {@code appendfsync always} ({@code flushAppendOnlyFile}). After a failure they stay buffered for the
+     * next call.
      */
     void write() throws IOException {
         if (unwritten.size() == 0) {
@@ -235,7 +235,7 @@ final class AofFiles implements Closeable {
         }
     }
 
-    /** The last increment, or a first one: commands never go to a base. */
+    /** Opens the last increment, creating one if there is none. Commands are never appended to a base. */
     private FileChannel increment() throws IOException {
         FileChannel open = increment;
         if (open == null) {
@@ -251,7 +251,7 @@ final class AofFiles implements Closeable {
         return open;
     }
 
-    /** With {@code appendfsync everysec}: syncs when the last time is a second ago. */
+    /** With {@code appendfsync everysec}, starts a background sync if the last one was at least a second ago. */
     void tick(long nowMicros) throws IOException {
         if (unsynced
                 && nowMicros - lastSyncMicros >= 1_000_000
@@ -261,7 +261,7 @@ final class AofFiles implements Closeable {
         }
     }
 
-    /** As redis-server does: the node goes on serving while the disk works. A failure shows at the next write. */
+    /** Syncs on another thread, as redis-server does, so the node keeps serving. The next write reports a failure. */
     private void syncInBackground() {
         FileChannel channel = increment;
         unsynced = false;

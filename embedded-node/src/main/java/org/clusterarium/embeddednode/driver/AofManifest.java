@@ -21,7 +21,11 @@ record AofManifest(List<Entry> entries) {
 
     static final AofManifest EMPTY = new AofManifest(List.of());
 
-    /** @throws NodeStartException if the text is not a manifest, or one that cannot be right */
+    /**
+     * Parses a manifest.
+     *
+     * @throws NodeStartException if the text is malformed or inconsistent
+     */
     static AofManifest parse(String text) throws NodeStartException {
         if (text.isEmpty()) {
             throw wrong("Found an empty AOF manifest", "");
@@ -63,7 +67,7 @@ record AofManifest(List<Entry> entries) {
         entries.add(entry);
     }
 
-    /** Newer servers write more pairs, such as {@code startoffset 0}. As in redis-server, unknown ones are ignored. */
+    /** Parses one line. As in redis-server, extra pairs from newer servers, such as {@code startoffset 0}, are ignored. */
     private static Entry entry(String line) throws NodeStartException {
         List<String> words = Quoting.words(line);
         boolean wellFormed = words != null
@@ -106,7 +110,7 @@ record AofManifest(List<Entry> entries) {
         return increments.isEmpty() ? null : increments.get(increments.size() - 1);
     }
 
-    /** The highest number of files of a type, of those that were of it included; 0 when there is none. */
+    /** The highest sequence number of a file type, including its history files; 0 if there is none. */
     long highest(char type) {
         String infix = type == 'b' ? ".base." : ".incr.";
         return entries.stream()

@@ -13,10 +13,10 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that arrives on a connection, its beginning and its end included, passes when the {@link NodeNetwork} lets it, in order. */
+/** A Netty handler that delays a connection's inbound events (open, data, close) as the {@link NodeNetwork} demands, keeping their order. */
 final class Arrivals extends ChannelDuplexHandler {
     private static final long POLL_NANOS = 10_000_000;
-    /** So much waits here; the rest waits at the sender, as if its window were full. */
+    /** The most bytes to queue. Beyond that, reading stops and the sender blocks, as with a full TCP window. */
     private static final long MAX_BYTES = 1 << 20;
 
     private final NodeNetwork network;
@@ -24,7 +24,7 @@ final class Arrivals extends ChannelDuplexHandler {
     private NodeNetwork.Route route = NodeNetwork.Route.DIRECT;
     private long waitingBytes;
 
-    /** An arrival has started a slow script, which may call {@link #passDue} again. */
+    /** Guards against re-entry: a delivery can start a slow script, which may call {@link #passDue} again. */
     private boolean passing;
 
     private record Arrival(Runnable passing, int bytes, long dueNanos) {}
@@ -109,13 +109,13 @@ final class Arrivals extends ChannelDuplexHandler {
         context.executor().schedule(() -> letPass(context), afterNanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Lets everything pass whose time has come. */
+    /** Delivers all queued events that are due, unless the route is cut. */
     void passDue() {
         boolean isCut = route.isCut();
         long now = System.nanoTime();
         Arrival next = waiting.peek();
         while (!isCut && !passing && next != null && next.dueNanos() - now <= 0) {
-            // stays the first until it has passed: what arrives meanwhile comes after it
+            // keep it at the head of the queue during delivery, so that new events queue behind it
             passing = true;
             next.passing().run();
             passing = false;

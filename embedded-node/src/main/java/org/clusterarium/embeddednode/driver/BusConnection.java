@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusCodec;
 import org.clusterarium.embeddednode.protocol.bus.BusDecoding;
 import org.clusterarium.embeddednode.protocol.bus.BusFrameDecoder;
 
-/** One link's socket: bytes become messages. */
+/** The Netty handler of one cluster bus link: decodes incoming bytes into bus messages. */
 final class BusConnection extends ChannelInboundHandlerAdapter {
     private final NodeDriver driver;
     private final BusConnections connections;

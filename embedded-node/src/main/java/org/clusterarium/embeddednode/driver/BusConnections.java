@@ -35,7 +35,11 @@ final class BusConnections {
         channels.put(link, channel);
     }
 
-    /** @return whether it was the network or the peer that closed the link, not the core */
+    /**
+     * Forgets a closed link.
+     *
+     * @return whether the network or the peer closed it, not the core
+     */
     boolean closed(long link) {
         return channels.remove(link) != null;
     }

@@ -70,7 +70,7 @@ public final class BusyFiles {
         }
     }
 
-    /** The JDK has no exception of its own for a sharing violation. */
+    /** Whether the failure may be a sharing violation, for which the JDK has no specific exception. */
     private static boolean mayBeBusy(FileSystemException failure) {
         return failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class;
     }

@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.resp.RequestDecoder;
 import org.jspecify.annotations.Nullable;
 
-/** One client's socket: bytes become commands. A client that does not read its replies is not read from either. */
+/** The Netty handler of one client: decodes incoming bytes into commands. Reading pauses while the client does not read its replies. */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final NodeDriver driver;
     private final ClientConnections connections;
@@ -44,7 +44,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         decoder.authenticated(true);
     }
 
-    /** From now on the output is bounded as that of a subscriber, or no longer. */
+    /** Turns the pub/sub output buffer limit on or off for this client. */
     void subscribes(boolean subscribed) {
         limit = subscribed ? new SubscriberLimit(driver.config) : null;
     }

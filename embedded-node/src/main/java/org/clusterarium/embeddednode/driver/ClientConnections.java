@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.core.LogLevel;
 
 /** The sockets of clients. */
 final class ClientConnections {
-    /** Redis-server's default hard limit for replicas; a client that already waits for more and gets another reply is closed. */
+    /** redis-server's default hard output limit for replicas. A client with more pending output is closed at its next reply. */
     private static final long MAX_PENDING_OUTPUT = 256L * 1024 * 1024;
 
     private final Map<Long, ClientConnection> connections = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ final class ClientConnections {
         }
     }
 
-    /** Does nothing for a client that is gone. */
+    /** Runs the action on the client's connection, if it is still open. */
     void ifOpen(long client, Consumer<ClientConnection> action) {
         ClientConnection connection = connections.get(client);
         if (connection != null) {

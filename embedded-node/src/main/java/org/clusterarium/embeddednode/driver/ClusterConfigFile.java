@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@code nodes.conf.lock}, because Windows neither replaces an open file nor lets others read a locked one.
  */
 final class ClusterConfigFile implements Closeable {
-    /** So much the system puts into its cache in one piece: neither a killed process nor a reader leaves or sees a part of it. Bytes. */
+    /** The page size in bytes. A write within one page is atomic: neither a kill nor a concurrent read can leave or see a part of it. */
     private static final int PAGE = 4096;
 
     private final Path file;
@@ -28,7 +28,11 @@ final class ClusterConfigFile implements Closeable {
         this.lock = lock;
     }
 
-    /** @throws NodeStartException if another node uses the file, or it cannot be opened */
+    /**
+     * Locks the file for this node.
+     *
+     * @throws NodeStartException if another node uses the file, or it cannot be opened
+     */
     static ClusterConfigFile open(Path file) throws NodeStartException {
         try {
             FileChannel channel = openLocked(file.resolveSibling(file.getFileName() + ".lock"));
@@ -73,8 +77,8 @@ final class ClusterConfigFile implements Closeable {
     }
 
     /**
-     * Saves the text. What need not be synced is written over the old text, as redis-server 7.0 does, if both fit into a page: giving up a
-     * file that was just written waits for the disk, ten times as long as writing it.
+     * Saves the text. Without fsync it overwrites the file in place, as redis-server 7.0 does, if old and new text each fit into a page. Replacing a file that was
+     * just written waits for the disk and takes ten times as long.
      */
     void replace(String text, boolean fsync) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
@@ -83,7 +87,7 @@ final class ClusterConfigFile implements Closeable {
         }
     }
 
-    /** One write: a shorter text is filled up with line ends, which are cut off afterwards. False if that is not possible here. */
+    /** Overwrites the file with a single write: a shorter text is padded with newlines and then truncated. False if that is not possible. */
     private boolean overwrite(byte[] content) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             long size = channel.size();

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.clusterarium.model.text.Failures;
 
-/** Files that are replaced as a whole: readers and a crash see the old content or the new one, never a mixture. */
+/** Replaces files atomically: readers, also after a crash, see the old content or the new one, never a mixture. */
 final class Durable {
     private Durable() {}
 
-    /** Writes beside the file, then renames; with fsync the content is on disk before the name is. */
+    /** Writes a temporary file and renames it; with fsync, the content is on disk before the rename. */
     static void replace(Path file, byte[] content, boolean fsync) throws IOException {
         Path temporary = temporary(file);
         try {
@@ -27,7 +27,7 @@ final class Durable {
         }
     }
 
-    /** Beside the file, not used by other processes. */
+    /** A temporary path next to the file, unique to this process. */
     static Path temporary(Path file) {
         return file.resolveSibling("temp-" + ProcessHandle.current().pid() + "-" + file.getFileName());
     }
@@ -39,7 +39,7 @@ final class Durable {
         }
     }
 
-    /** Why it failed, in the system's words as far as they are known. */
+    /** The reason for a failure, in the operating system's wording where it is known. */
     static String reason(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof NoSuchFileException) {
@@ -72,7 +72,7 @@ final class Durable {
         }
     }
 
-    /** Makes a rename durable where folders can be opened (not on Windows, which does it by itself). */
+    /** Syncs the file's folder to make a rename durable. Skipped on Windows, which cannot open folders and does this automatically. */
     private static void syncFolder(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || java.io.File.separatorChar == '\\') {

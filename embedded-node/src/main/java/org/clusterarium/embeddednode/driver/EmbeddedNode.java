@@ -28,8 +28,8 @@ import org.clusterarium.embeddednode.protocol.cluster.CorruptNodesConfException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node running in this process on real sockets, with a thread of its own. Its methods may be called from any thread. Where a process
- * would be, kill, pause and resume behave as the signals do: connections are reset, or stay open and silent.
+ * A node running in this process on real sockets, with a thread of its own. Its methods may be called from any thread. Kill, pause and resume act like the signals
+ * on a real process: connections are reset, or stay open and silent.
  */
 public final class EmbeddedNode implements AutoCloseable {
     private static final long GRACE_SECONDS = 15;
@@ -45,15 +45,15 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * How to start.
+     * The parameters for starting a node.
      *
-     * @param config file and command line, merged; changed by CONFIG SET
-     * @param configFile where CONFIG REWRITE writes, null for nowhere
-     * @param tap sees what the node does
-     * @param seed of all its chance
-     * @param kind what it is
-     * @param network to other nodes
-     * @param disk with its files
+     * @param config the configuration file and command line, merged; CONFIG SET changes it
+     * @param configFile where CONFIG REWRITE writes; null if there is no file
+     * @param tap observes what the node does
+     * @param seed the seed of all its random numbers
+     * @param kind data node or Sentinel
+     * @param network the network to other nodes
+     * @param disk the disk that holds its files
      */
     public record Start(
             ConfigStore config,
@@ -63,12 +63,12 @@ public final class EmbeddedNode implements AutoCloseable {
             ServerKind kind,
             NodeNetwork network,
             NodeDisk disk) {
-        /** A server with keys. */
+        /** Parameters for a data node. */
         public Start(ConfigStore config, @Nullable Path configFile, NodeTap tap, long seed) {
             this(config, configFile, tap, seed, ServerKind.REDIS);
         }
 
-        /** On the network and the disk of the machine. */
+        /** Parameters with the machine's real network and disk. */
         public Start(ConfigStore config, @Nullable Path configFile, NodeTap tap, long seed, ServerKind kind) {
             this(config, configFile, tap, seed, kind, NodeNetwork.AS_IT_IS, NodeDisk.AS_IT_IS);
         }
@@ -88,12 +88,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return start(new Start(config, null, tap, newSeed()));
     }
 
-    /** Another one for every node, also for those that begin at the same instant: equal seeds make equal ids, and two nodes of one id no cluster. */
+    /** A new seed, distinct even for nodes that start at the same instant. Equal seeds give equal node ids, and such nodes cannot form a cluster. */
     public static long newSeed() {
         return ThreadLocalRandom.current().nextLong() ^ ProcessHandle.current().pid() << 32;
     }
 
-    /** As {@link #start(ConfigStore, NodeTap)}, with everything said. */
+    /** As {@link #start(ConfigStore, NodeTap)}, with all start parameters. */
     public static EmbeddedNode start(Start start) throws NodeStartException {
         String name = "node-" + Directives.TLS.anyPort(start.config());
         IoEventLoopGroup group =
@@ -224,7 +224,7 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    /** Sockets are really closed when the event loop lets go of them: only then the node is gone. */
+    /** Shuts down the event loop and then reports the exit, because the sockets are not really closed before that. */
     private void ended(int code) {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         group.terminationFuture().addListener(done -> {
@@ -252,7 +252,7 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    /** Goes on as after SIGCONT. */
+    /** Resumes a paused node, as SIGCONT does. */
     public synchronized void resume() {
         CountDownLatch latch = paused;
         if (latch != null) {
@@ -273,7 +273,7 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    /** Runs on the node's thread; a node that has ended meanwhile has nothing to run it on, and nothing to do. */
+    /** Runs the work on the node's thread; does nothing if the node has ended. */
     private void onLoop(Runnable work) {
         try {
             group.next().execute(work);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Sends what was written to sockets at the end of one turn of the event loop, after the AOF ({@code beforeSleep}): writes of many
- * clients share one write to disk, and no client is told of a write before it is there.
+ * Flushes sockets at the end of each event loop turn, after writing the AOF ({@code beforeSleep}). Many clients thus share one disk write, and no write is
+ * acknowledged before it is in the AOF.
  */
 final class Flusher {
     private final Executor endOfTurn;
@@ -30,7 +30,7 @@ final class Flusher {
         schedule();
     }
 
-    /** There is something for the disk, if nothing for sockets. */
+    /** Schedules a flush at the end of this turn, even if only the AOF has data. */
     void schedule() {
         if (!scheduled) {
             scheduled = true;
@@ -38,7 +38,7 @@ final class Flusher {
         }
     }
 
-    /** At once. */
+    /** Writes the AOF and flushes the sockets immediately. */
     void flush() {
         scheduled = false;
         beforeSockets.run();

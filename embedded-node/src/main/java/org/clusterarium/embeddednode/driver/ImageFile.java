@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** A large file that is written in parts beside its final place. Used by one thread at a time. */
+/** A large file that is written in parts under a temporary name. Used by one thread at a time. */
 final class ImageFile {
-    /** So many bytes are handed to the disk at a time, that the last sync is short ({@code REDIS_AUTOSYNC_BYTES}). */
+    /** The file is synced after this many bytes, so that the final sync is short ({@code REDIS_AUTOSYNC_BYTES}). */
     private static final long SYNC_BYTES = 4 << 20;
 
     private final Path temporary;
@@ -35,14 +35,14 @@ final class ImageFile {
         }
     }
 
-    /** All is on disk when this returns. */
+    /** Syncs and closes the file. */
     void finish() throws IOException {
         channel.force(true);
         disk.awaitSync();
         channel.close();
     }
 
-    /** Ends it without a trace. */
+    /** Closes and deletes the temporary file. */
     void discard() throws IOException {
         channel.close();
         BusyFiles.delete(temporary);

@@ -15,10 +15,7 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes images of the dataset on a thread of its own, while the node goes on, and puts them in their places. The thread is there only while there
- * is something to write.
- */
+/** Writes dataset images (RDB file or AOF base) on a background thread and renames them into place. The thread exists only while there is work. */
 final class ImageWriter implements Closeable {
     private static final long IDLE_MILLIS = 500;
     private static final long GRACE_MILLIS = 2000;
@@ -28,14 +25,14 @@ final class ImageWriter implements Closeable {
     private final Consumer<Input> node;
     private final ThreadPoolExecutor writer;
     private @Nullable Writing current;
-    /** When the file of the last image that came to nothing is deleted, and its name may be used again. */
+    /** Completes when the temporary file of the last abandoned image is deleted, so that its name can be reused. */
     private CompletableFuture<Void> discarded = CompletableFuture.completedFuture(null);
 
     /**
-     * Writes for one node.
+     * Creates the writer of one node.
      *
      * @param loop the node's thread
-     * @param node takes what becomes of the images, on the node's thread
+     * @param node receives the progress and result of each image, on the node's thread
      */
     ImageWriter(NodeFiles files, String name, Executor loop, Consumer<Input> node) {
         this.files = files;
@@ -209,7 +206,7 @@ final class ImageWriter implements Closeable {
         }
     }
 
-    /** What is being written is dropped. */
+    /** Abandons the image in progress and stops the thread. */
     @Override
     public void close() {
         boolean busy = current != null;

@@ -29,7 +29,11 @@ final class ListeningSockets {
         this.config = config;
     }
 
-    /** @throws NodeStartException if an address is taken or not allowed; nothing is left open then */
+    /**
+     * Binds the client, TLS and cluster bus ports.
+     *
+     * @throws NodeStartException if an address is in use or not allowed; no socket is left open then
+     */
     void bind(
             IoEventLoopGroup loop, Pipelines pipelines, Supplier<ChannelHandler> clients, Supplier<ChannelHandler> bus)
             throws NodeStartException {

@@ -121,7 +121,7 @@ public final class Main {
         return code;
     }
 
-    /** A daemon always has one; as redis-server, one that cannot be written only costs a line in the log. */
+    /** Writes the pid file if one is configured, which is always so for a daemon. As in redis-server, a failure is only logged. */
     private static @Nullable Path writePidFile(ConfigStore config, NodeTap console) {
         String name = config.get(Directives.PIDFILE);
         if (name.isEmpty()) {
@@ -167,8 +167,8 @@ public final class Main {
     }
 
     /**
-     * {@code daemonize yes}. A Java process cannot fork, so it starts a second one of itself, without terminal and with the environment variable
-     * {@value #CHILD_MARK} set, and ends when that one listens: the child says so by one line on its standard output.
+     * Implements {@code daemonize yes}. Java cannot fork, so this starts a second process without a terminal, with the environment variable {@value #CHILD_MARK}
+     * set. The parent exits once the child prints a line to report that it listens.
      */
     static final class Daemon {
         static final String CHILD_MARK = "CLUSTERARIUM_NODE_DAEMON";
@@ -180,7 +180,11 @@ public final class Main {
             return System.getenv(CHILD_MARK) != null;
         }
 
-        /** @return exit code for the calling process: 0 when the child listens, else the child's */
+        /**
+         * Starts the child process and waits until it listens.
+         *
+         * @return the parent's exit code: 0 if the child listens, otherwise the child's
+         */
         static int launch(String[] arguments) throws IOException, InterruptedException {
             List<String> command = new ArrayList<>();
             Path setsid = Path.of("/usr/bin/setsid");
@@ -207,13 +211,17 @@ public final class Main {
     }
 
     /**
-     * What a command line and its configuration file say.
+     * The parsed command line and configuration file.
      *
      * @param config both merged, with {@code dir} made absolute
      * @param file the configuration file, null when there is none
      */
     record ProgramArguments(ConfigStore config, @Nullable Path file) {
-        /** @throws ConfigException with redis-server's report if the file cannot be read or has an error */
+        /**
+         * Parses the arguments and the configuration file.
+         *
+         * @throws ConfigException with redis-server's message if the file cannot be read or has an error
+         */
         static ProgramArguments read(List<String> arguments, ServerKind kind) throws ConfigException {
             CommandLine commandLine = CommandLine.of(arguments);
             String name = commandLine.file();

@@ -2,18 +2,18 @@ package org.clusterarium.embeddednode.driver;
 
 import java.io.IOException;
 
-/** What the disk does to a node that writes its files, for labs. Called on the thread that writes, which may be any of the node's. */
+/** A hook that lets labs simulate a full or slow disk. It is called on the writing thread, which may be any of the node's threads. */
 public interface NodeDisk {
-    /** The machine's own. */
+    /** The machine's real disk, without faults. */
     NodeDisk AS_IT_IS = new NodeDisk() {};
 
     /**
-     * Called before something is written.
+     * Called before each write.
      *
-     * @throws IOException in the words of the system if there is no room for it
+     * @throws IOException with the operating system's message if the disk is full
      */
     default void needRoom() throws IOException {}
 
-    /** Called whenever the writer waits until something has reached the disk; returns when that is so. */
+    /** Called after each fsync; may block to simulate a slow disk. */
     default void awaitSync() {}
 }

@@ -26,12 +26,12 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.NodeCore;
 
 /**
- * Between the core and the machine: gives the core one input after the other and carries out the effects in order. Knows no rule of the
- * protocol. Everything runs on the node's event loop thread.
+ * Connects the core to sockets, files and the clock: feeds it inputs one by one and performs its effects in order. Contains no protocol logic. Everything runs on
+ * the node's event loop thread.
  */
 final class NodeDriver {
     private static final int SCRATCH_SIZE = 64 * 1024;
-    /** {@code CONFIG_DEFAULT_HZ}: timers of the core are looked at ten times a second. */
+    /** {@code CONFIG_DEFAULT_HZ}: the core's timers are checked ten times a second. */
     private static final long TICK_MILLIS = 100;
 
     final NodeConfig config;
@@ -79,7 +79,7 @@ final class NodeDriver {
         this.scripts = new ScriptProcesses(loop, this::handle, log);
     }
 
-    /** What a node stands on besides its core. */
+    /** The node's environment: everything that the driver needs besides the core. */
     record Machine(
             NodeConfig config,
             NodeTap tap,
@@ -106,7 +106,7 @@ final class NodeDriver {
         return mayTalkTo(server) && network.leadsTo(Sockets.ip(server), server.getPort());
     }
 
-    /** A connection to another server, before it is opened. An empty source IP leaves the choice to the system. */
+    /** A bootstrap for a connection to another server. With an empty source IP, the system chooses one. */
     Bootstrap outbound(ChannelHandler handler, Directive<Boolean> usesTls, String sourceIp) {
         return new Bootstrap()
                 .localAddress(sourceIp.isEmpty() ? null : new InetSocketAddress(sourceIp, 0))
@@ -118,12 +118,12 @@ final class NodeDriver {
                 .option(ChannelOption.SO_KEEPALIVE, true);
     }
 
-    /** What closes the listening sockets when the node ends. */
+    /** Sets the action that closes the listening sockets when the node ends. */
     void whenEnding(Runnable closeListeners) {
         listenersClosing = closeListeners;
     }
 
-    /** Ticks from now on; after a pause once, as redis-server does, not as often as was missed. */
+    /** Starts the tick timer. After a pause it ticks only once, as redis-server does, without catching up on missed ticks. */
     void startTicking() {
         loop.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -163,7 +163,7 @@ final class NodeDriver {
         }
     }
 
-    /** In the middle of a step: carries out its effects so far, then gives the core the waiting inputs that it admits. */
+    /** Called in the middle of a step: performs its effects so far, then passes the admitted queued inputs to the core. */
     void stepInBetween(List<Effect> effects, Predicate<Input> admitted) {
         performUnlessDoomed(effects);
         List<Input> now = inputs.stream().filter(admitted).toList();
@@ -282,7 +282,7 @@ final class NodeDriver {
         }
     }
 
-    /** A kill may come in the middle of a step: what was not carried out by then never is, as with a real process. */
+    /** Performs the effects until a kill is requested. The remaining ones are dropped, as in a real process. */
     private void performUnlessDoomed(List<Effect> effects) {
         for (Effect effect : effects) {
             if (doomed.getCount() == 0) {
@@ -314,7 +314,10 @@ final class NodeDriver {
         }
     }
 
-    /** With {@code appendfsync always} better gone than acknowledging writes that are nowhere; otherwise further ones are refused until there is room. */
+    /**
+     * Handles an AOF write error. With {@code appendfsync always} the node exits rather than acknowledge unsaved writes; otherwise it refuses writes until the error
+     * is gone.
+     */
     private void aofFailed(IOException e) {
         String reason = Durable.reason(e);
         if (config.get(Directives.APPENDFSYNC).equals("always")) {
@@ -350,7 +353,7 @@ final class NodeDriver {
         exit.complete(1);
     }
 
-    /** The orderly end: what was promised to disk and sockets gets there. */
+    /** Exits gracefully: flushes pending replies, syncs the AOF and closes everything. */
     private void leave(int code) {
         flusher.flush();
         try {
@@ -362,12 +365,12 @@ final class NodeDriver {
         exit.complete(code);
     }
 
-    /** A kill is on its way: nothing more is begun. From any thread. */
+    /** Announces a kill, so that no further input or effect is processed. May be called from any thread. */
     void doom() {
         doomed.countDown();
     }
 
-    /** The abrupt end: connections are reset, nothing is written. */
+    /** Ends the node abruptly: connections are reset and nothing more is written. */
     void kill() {
         if (!ended) {
             closeEverything(false);

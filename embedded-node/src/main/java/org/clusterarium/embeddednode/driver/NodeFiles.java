@@ -22,7 +22,11 @@ final class NodeFiles implements Closeable {
     private final NodeDisk disk;
     private final AofFiles aof;
 
-    /** @throws NodeStartException if the folder does not exist or nodes.conf is in use */
+    /**
+     * Opens the node's files.
+     *
+     * @throws NodeStartException if the folder does not exist or nodes.conf is in use
+     */
     NodeFiles(NodeConfig config, @Nullable Path configFile, NodeDisk disk) throws NodeStartException {
         this.config = config;
         this.configFile = configFile;
@@ -47,7 +51,11 @@ final class NodeFiles implements Closeable {
         return clusterConfig == null ? null : clusterConfig.read();
     }
 
-    /** What is stored. @throws NodeStartException if a file exists and cannot be read */
+    /**
+     * Reads the AOF, or else the RDB file.
+     *
+     * @throws NodeStartException if a file exists and cannot be read
+     */
     StoredDataset dataset() throws NodeStartException {
         List<AofPart> parts = config.get(Directives.APPENDONLY) ? aof.load() : List.of();
         Path rdb = rdb();
@@ -91,12 +99,12 @@ final class NodeFiles implements Closeable {
         return folder().resolve(config.get(Directives.DBFILENAME));
     }
 
-    /** An RDB file before it takes its place. */
+    /** Creates a temporary RDB file, to be renamed by {@link #publishRdb}. */
     ImageFile createRdb() throws IOException {
         return create(Durable.temporary(rdb()));
     }
 
-    /** A large file at a temporary place. */
+    /** Creates an image file at a temporary path. */
     ImageFile create(Path temporary) throws IOException {
         return new ImageFile(temporary, disk);
     }

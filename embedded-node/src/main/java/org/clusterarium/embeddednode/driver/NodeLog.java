@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.jspecify.annotations.Nullable;
 
-/** The log file of a node, in redis-server's format ({@code serverLogRaw}), and the way of every line to the tap. */
+/** Writes a node's log file in redis-server's format ({@code serverLogRaw}), and passes every line to the {@link NodeTap}. */
 final class NodeLog implements Closeable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "dd MMM yyyy HH:mm:ss.SSS", Locale.ENGLISH)
@@ -27,7 +27,11 @@ final class NodeLog implements Closeable {
     private final NodeClock clock;
     private final @Nullable OutputStream file;
 
-    /** @throws NodeStartException if the configured file cannot be written */
+    /**
+     * Opens the log file, if one is configured.
+     *
+     * @throws NodeStartException if it cannot be written
+     */
     NodeLog(NodeConfig config, NodeTap tap, NodeClock clock) throws NodeStartException {
         this.config = config;
         this.tap = tap;

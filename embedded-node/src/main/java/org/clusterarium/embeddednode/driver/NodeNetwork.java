@@ -2,24 +2,22 @@ package org.clusterarium.embeddednode.driver;
 
 import java.net.InetSocketAddress;
 
-/**
- * The network of one node in a lab: what it does to arriving data, and where it leads. The node calls it on its own thread, so no method may wait.
- */
+/** A hook that lets labs delay or cut a node's incoming traffic and restrict its outgoing connections. The node calls it on its own thread, so no method may block. */
 public interface NodeNetwork {
-    /** The machine's own. */
+    /** The machine's real network, without faults. */
     NodeNetwork AS_IT_IS = new NodeNetwork() {};
 
-    /** The direction of a connection that leads to the node. */
+    /** The inbound direction of one connection. */
     interface Route {
         /** Delivers everything at once. */
         Route DIRECT = new Route() {};
 
-        /** Whether nothing arrives for now. What was sent arrives afterwards, in its order, as TCP repeats what was not confirmed. */
+        /** Whether delivery is interrupted for now. The data arrives later and in order, as TCP retransmits it. */
         default boolean isCut() {
             return false;
         }
 
-        /** By how many microseconds data of this size are late that have just arrived. */
+        /** The delay in microseconds for data of this size that has just arrived. */
         default long delayMicros(int bytes) {
             return 0;
         }

@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.driver;
 
-/** A node cannot start; the message is what its log says about it, in redis-server's words. */
+/** Thrown if a node cannot start. The message is the one in its log, in redis-server's wording. */
 public final class NodeStartException extends Exception {
     private static final long serialVersionUID = 1L;
 

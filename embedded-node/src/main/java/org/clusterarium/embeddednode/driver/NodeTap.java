@@ -6,11 +6,11 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Sees what a node does. Called on the node's own thread, in order: implementations are quick and never block. The n-th message sent on a
- * connection is the n-th received at its other end, whose local and remote addresses are exchanged.
+ * Observes a node's bus messages, trace events and log lines. Called in order on the node's thread, so implementations must be quick and never block. The n-th
+ * message sent on a connection is the n-th received at its other end, where local and remote address are swapped.
  */
 public interface NodeTap {
-    /** Sees nothing. */
+    /** A tap that ignores everything. */
     NodeTap NONE = new NodeTap() {};
 
     /** One end of a TCP connection of the cluster bus. */
@@ -24,6 +24,6 @@ public interface NodeTap {
 
     default void traced(TraceEvent event) {}
 
-    /** A log line, at every configured level. */
+    /** Receives every log line, regardless of the configured log level. */
     default void logged(LogLevel level, String text, long unixMicros) {}
 }

@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Input;
 
-/** Connections to the client ports of other servers: to the master, and to those that keys are sent to. */
+/** Connections to the client ports of other servers, such as the master or MIGRATE targets. */
 final class OutboundConnections {
     private final Map<Long, Channel> channels = new LinkedHashMap<>();
     private final NodeDriver driver;
@@ -26,7 +26,7 @@ final class OutboundConnections {
         this.kind = kind;
     }
 
-    /** What to tell the core of such a connection: that it is there, with our own IP; that bytes came; that it is closed, and why. */
+    /** Creates the core's inputs for one kind of connection: connected (with the local IP), bytes received, and closed (with the reason). */
     record Kind(
             BiFunction<Long, String, Input> connected,
             BiFunction<Long, byte[], Input> received,

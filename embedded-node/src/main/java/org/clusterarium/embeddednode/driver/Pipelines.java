@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.config.Directive;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** What lies between a socket and its handler: first the network of a lab, then TLS. */
+/** Builds the Netty pipeline between a socket and its handler: first a lab's simulated network, then TLS. */
 final class Pipelines {
     private static final String TLS_HANDLER = "tls";
 
@@ -18,7 +18,11 @@ final class Pipelines {
     private final NodeNetwork network;
     private final @Nullable Tls tls;
 
-    /** @throws NodeStartException if the certificates cannot be used */
+    /**
+     * Loads the TLS certificates, if TLS is configured.
+     *
+     * @throws NodeStartException if they cannot be used
+     */
     Pipelines(NodeConfig config, NodeNetwork network) throws NodeStartException {
         this.config = config;
         this.network = network;
@@ -37,7 +41,11 @@ final class Pipelines {
         return pipeline(handler, config.get(TLS.cluster), Tls::ofBus);
     }
 
-    /** @param usesTls the directive that decides for this kind of connection */
+    /**
+     * The pipeline of a connection that this node opens.
+     *
+     * @param usesTls the directive that turns TLS on for this kind of connection
+     */
     ChannelHandler ofOutbound(ChannelHandler handler, Directive<Boolean> usesTls) {
         return pipeline(handler, config.get(usesTls), Tls::ofOutbound);
     }

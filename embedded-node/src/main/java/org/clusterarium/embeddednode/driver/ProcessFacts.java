@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.ScriptHost;
 import org.jspecify.annotations.Nullable;
 
-/** This process, for INFO and for scripts. */
+/** The {@link HostFacts} of the real process and machine, for INFO and for scripts. */
 final class ProcessFacts implements HostFacts {
     private static final Pattern TOTAL_MEMORY = Pattern.compile("MemTotal: *(\\d+) kB");
     private static final long MICROS_PER_TICK = 10_000;
@@ -79,14 +79,14 @@ final class ProcessFacts implements HostFacts {
         return configFile == null ? "" : configFile.toAbsolutePath().toString();
     }
 
-    /** Known on Linux only. */
+    /** The machine's total memory; 0 on systems other than Linux. */
     @Override
     public long systemMemoryBytes() {
         Matcher total = TOTAL_MEMORY.matcher(ofLinux("meminfo"));
         return total.find() ? Long.parseLong(total.group(1)) * 1024 : 0;
     }
 
-    /** Other systems than Linux tell only the sum for the process. */
+    /** CPU times by INFO field. Systems other than Linux report only the total of the process. */
     @Override
     public Map<String, Long> cpuMicros() {
         Map<String, Long> micros = new LinkedHashMap<>();
@@ -116,7 +116,7 @@ final class ProcessFacts implements HostFacts {
                 .toArray();
     }
 
-    /** Empty on other systems. */
+    /** The content of a file in {@code /proc}; empty if it cannot be read, as on systems other than Linux. */
     private static String ofLinux(String file) {
         try {
             return Files.readString(Path.of("/proc", file), StandardCharsets.ISO_8859_1);

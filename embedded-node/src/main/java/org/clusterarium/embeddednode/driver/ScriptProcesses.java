@@ -10,9 +10,9 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LogLevel;
 
-/** The users' scripts as processes. They outlive the node if it ends first, as those of redis-sentinel do. */
+/** Runs a Sentinel's user scripts as child processes. As with redis-sentinel, they keep running if the node ends first. */
 final class ScriptProcesses {
-    /** What a shell answers for a program that it cannot run, and redis-sentinel too. */
+    /** The exit code for a script that cannot be started, as in redis-sentinel. */
     private static final int NOT_STARTED = 2;
 
     private final Map<Long, Process> running = new LinkedHashMap<>();

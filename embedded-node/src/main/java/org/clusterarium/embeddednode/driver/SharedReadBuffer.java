@@ -7,8 +7,8 @@ import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All clients of a node are read into one buffer, as redis-server reads into its query buffer: a handler has taken what it needs out of it when
- * the next read begins. Only for handlers that release what they got before they return.
+ * One read buffer for all clients of a node, like redis-server's query buffer; each read overwrites the previous one. Use it only for handlers that consume and
+ * release the buffer before they return.
  */
 final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
     private static final int SIZE = 64 * 1024;
@@ -38,7 +38,7 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
         return buffer;
     }
 
-    /** Nothing is read any more. */
+    /** Frees the buffer; call it after the last read. */
     void release() {
         if (buffer != null) {
             buffer.release();

@@ -33,7 +33,7 @@ final class Sockets {
         return new InetSocketAddress(server.getAddress() instanceof Inet6Address ? "::1" : "127.0.0.1", 0);
     }
 
-    /** Closing will send RST: the peer sees the connection break, and nothing unsent goes out. */
+    /** Closes the channel with RST: the peer sees a connection reset, and unsent data is dropped. */
     static void abort(Channel channel) {
         if (channel.isActive()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);

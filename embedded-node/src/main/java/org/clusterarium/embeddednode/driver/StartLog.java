@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Passes everything on and remembers the last warning, which tells why a start failed. */
+/** A tap that forwards everything and remembers the last warning, as the reason for a failed start. */
 final class StartLog implements NodeTap {
     private final NodeTap tap;
     private volatile String lastWarning = "The node ended while starting";
@@ -13,7 +13,7 @@ final class StartLog implements NodeTap {
         this.tap = tap;
     }
 
-    /** Logs why the start failed, unless the node itself has just said so. */
+    /** Logs why the start failed, unless that was already the last warning. */
     void failed(NodeLog log, String reason) {
         if (!reason.equals(lastWarning)) {
             log.write(LogLevel.WARNING, reason);

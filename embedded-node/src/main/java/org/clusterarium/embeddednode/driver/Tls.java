@@ -28,7 +28,7 @@ import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.config.TlsDirectives.Identity;
 import org.jspecify.annotations.Nullable;
 
-/** The certificates of a node, and TLS for its connections. As in redis-server, a peer's certificate must have a trusted signature, but no certain name. */
+/** The certificates of a node, and TLS for its connections. As in redis-server, a peer's certificate must have a trusted signature; its host name is not checked. */
 public final class Tls {
     private static final String FAILED = "Failed to configure TLS. ";
 
@@ -74,9 +74,9 @@ public final class Tls {
     }
 
     /**
-     * A socket for a client of such nodes, not yet connected.
+     * An unconnected TLS socket for a client of such nodes.
      *
-     * @param authority PEM file of the certificates that it trusts
+     * @param authority the PEM file of the trusted certificates
      */
     public static Socket clientSocket(Path authority) throws IOException {
         SslContextBuilder trust =
@@ -135,7 +135,7 @@ public final class Tls {
         if (!protocols.matches("(TLSv1(\\.[123])?( +|$))*")) {
             throw new NodeStartException(FAILED + "Invalid tls-protocols specified: " + protocols);
         }
-        // also an empty list: without one, Java would trust all public authorities
+        // set the trust list even if it is empty: without one, Java would trust all public authorities
         return builder.sslProvider(SslProvider.JDK)
                 .trustManager(trusted)
                 .protocols((protocols.isEmpty() ? "TLSv1.2 TLSv1.3" : protocols).split(" +"))
@@ -167,7 +167,7 @@ public final class Tls {
         return handler(connecting.newEngine(channel.alloc()));
     }
 
-    /** The core has its own timeouts, which also cover the handshake. */
+    /** A TLS handler without a handshake timeout, because the core's own timeouts cover the handshake. */
     private static ChannelHandler handler(SSLEngine engine) {
         SslHandler handler = new SslHandler(engine);
         handler.setHandshakeTimeoutMillis(0);

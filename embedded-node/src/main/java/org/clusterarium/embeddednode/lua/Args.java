@@ -7,7 +7,7 @@ import org.luaj.vm2.LuaValue;
 
 /** The arguments of a {@link Builtin}, counted from 1, with the checks and error texts of Lua 5.1 (lauxlib.c). */
 final class Args {
-    /** Most values that a function of the libraries returns (LUAI_MAXCSTACK). */
+    /** The maximum number of values that a library function may return (LUAI_MAXCSTACK). */
     static final int MAX_RESULTS = 8000;
 
     final Interpreter lua;
@@ -15,7 +15,11 @@ final class Args {
     private final LuaValue[] values;
     private final boolean fromLua;
 
-    /** @param fromLua false if another builtin makes the call; errors then have no position */
+    /**
+     * Wraps the arguments of one call.
+     *
+     * @param fromLua false if another builtin makes the call; errors then have no position
+     */
     Args(Interpreter lua, String name, LuaValue[] values, boolean fromLua) {
         this.lua = lua;
         this.name = name;
@@ -27,7 +31,7 @@ final class Args {
         return values.length;
     }
 
-    /** Nil if it is missing. */
+    /** The argument at the index; nil if it is missing. */
     LuaValue get(int at) {
         return at <= values.length ? values[at - 1] : Values.NIL;
     }
@@ -124,7 +128,7 @@ final class Args {
         return lua.raise(lua.string(position(1) + text));
     }
 
-    /** As {@code user_script:3: }, for the caller at that level; 1 is the function that called the builtin. */
+    /** The error prefix, such as {@code user_script:3: }, of the caller at that level; 1 is the function that called the builtin. */
     String position(int level) {
         Frame frame = lua.frameAt(fromLua ? level : level - 1);
         return frame == null ? "" : frame.position();

@@ -17,7 +17,11 @@ final class BaseLibrary {
 
     private BaseLibrary() {}
 
-    /** @param environment the global variables of code that these functions load */
+    /**
+     * Adds the base functions to a table of globals.
+     *
+     * @param environment the globals of code loaded by {@code load} and {@code loadstring}
+     */
     static void addTo(Table globals, Table environment) {
         globals.with("_G", globals)
                 .with("_VERSION", Values.string("Lua 5.1"))
@@ -84,7 +88,7 @@ final class BaseLibrary {
         throw args.lua.raise(text == null ? args.get(1) : args.lua.string(args.position(level) + Values.text(text)));
     }
 
-    /** Unlike Lua's own, it gives the text of an error of Redis, not its table (luaRedisPcall, script_lua.c). */
+    /** {@code pcall}. Unlike plain Lua, it returns the text of a Redis error instead of its table (luaRedisPcall, script_lua.c). */
     private static Varargs protectedCall(Args args) {
         try {
             return LuaValue.varargsOf(LuaValue.TRUE, args.lua.call(args.get(1), args.from(2)));

@@ -13,7 +13,7 @@ final class Builtin extends Numbered {
     final String name;
     final Body body;
 
-    /** What the body keeps alive, for the limit of memory. */
+    /** The values that the body keeps alive; they count towards the memory limit. */
     final LuaValue[] held;
 
     Builtin(String name, Body body, LuaValue... held) {

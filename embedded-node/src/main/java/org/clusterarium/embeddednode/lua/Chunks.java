@@ -12,7 +12,7 @@ final class Chunks {
     /** What the compiler may need for one byte of source code. */
     static final int BYTES_PER_LETTER = 32;
 
-    /** The compiler folds constant powers with the last MathLib that was made. LuaJ's own only approximates them. */
+    /** Makes constant folding of powers exact. The compiler uses the most recently created MathLib, and LuaJ's own only approximates them. */
     private static final class ExactPowers extends MathLib {
         @Override
         public double dpow_lib(double base, double exponent) {

@@ -6,7 +6,7 @@ import org.luaj.vm2.Prototype;
 
 /** A function that is written in Lua, with the variables that it has captured. */
 final class Closure extends Numbered {
-    /** A captured variable: a register of a frame while its scope lasts, then a value of its own. */
+    /** An upvalue: it refers to a frame's register while the variable is in scope, and holds its own copy afterwards. */
     static final class Cell {
         LuaValue[] values;
         int index;

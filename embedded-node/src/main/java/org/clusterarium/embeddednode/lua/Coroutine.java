@@ -9,7 +9,7 @@ import org.luaj.vm2.Varargs;
 final class Coroutine extends Numbered {
     private static final int OWN_BYTES = 128;
 
-    /** Leaves {@link Interpreter#run}. No builtin is in between, because a coroutine cannot yield across one. */
+    /** Thrown by a yield to unwind {@link Interpreter#run}. No builtin is on the stack in between, because a coroutine cannot yield across one. */
     private static final class Yield extends RuntimeException {
         private static final long serialVersionUID = 1L;
         private final transient Varargs values;

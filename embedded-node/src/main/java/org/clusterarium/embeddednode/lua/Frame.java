@@ -26,7 +26,7 @@ final class Frame {
     /** Index of the next instruction. */
     int pc;
 
-    /** The results of a call or of {@code ...} that all count. They stand for the registers from {@link #openAt} on. */
+    /** The results of a call or of {@code ...} whose number is not fixed. They stand for the registers from {@link #openAt} on. */
     Varargs open = LuaValue.NONE;
 
     private int openAt;
@@ -81,7 +81,7 @@ final class Frame {
         }
     }
 
-    /** Takes the results of the call that it made last. */
+    /** Stores the results of this frame's pending call in its registers. */
     void receive(Varargs results) {
         int call = code[pc - 1];
         store(Lua.GETARG_A(call), Lua.GETARG_C(call) - 1, results);
@@ -99,7 +99,7 @@ final class Frame {
         return cell;
     }
 
-    /** The scope of the registers from that one on has ended. */
+    /** Closes the upvalues of the registers from the given index on, whose scope has ended. */
     void close(int from) {
         for (int i = from; captured != null && i < captured.length; i++) {
             Closure.Cell cell = captured[i];
@@ -110,7 +110,7 @@ final class Frame {
         }
     }
 
-    /** As {@code @user_script:3}. */
+    /** The source name and current line, such as {@code @user_script:3}. */
     String origin() {
         return Values.text(closure.code.source) + ":" + line();
     }

@@ -44,7 +44,7 @@ final class Interpreter {
         meter = new Meter(mostBytes, this);
     }
 
-    /** Stands for the address of a new value. */
+    /** A new identity number, used in place of a value's address. */
     int nextNumber() {
         return ++numbered;
     }
@@ -53,7 +53,7 @@ final class Interpreter {
         return table(0);
     }
 
-    /** With room for that many items. */
+    /** A new table with capacity for that many items, counted towards the memory limit. */
     Table table(int items) {
         meter.allocate(Table.EMPTY_BYTES + 8L * items);
         return new Table(nextNumber(), items);
@@ -88,7 +88,7 @@ final class Interpreter {
         return new ScriptError(value, frame == null ? "" : frame.origin());
     }
 
-    /** An error of the instruction that runs. */
+    /** An error prefixed with the position of the current instruction. */
     ScriptError error(String text) {
         return raise(string((frame == null ? "" : frame.position()) + text));
     }
@@ -98,7 +98,11 @@ final class Interpreter {
         return call(function, args, false);
     }
 
-    /** @param fromLua whether an instruction makes the call, e.g. of a metamethod */
+    /**
+     * Calls a function from Java and returns its results.
+     *
+     * @param fromLua whether an instruction makes the call, e.g. of a metamethod
+     */
     Varargs call(LuaValue function, LuaValue[] args, boolean fromLua) {
         Frame outer = frame;
         nest();
@@ -118,7 +122,7 @@ final class Interpreter {
         }
     }
 
-    /** Java code begins to wait for Lua code. */
+    /** Counts one more nested call from Java into Lua; raises "C stack overflow" at the limit. */
     void nest() {
         if (nesting >= MAX_NESTING) {
             throw raise(Values.string("C stack overflow"));
@@ -182,7 +186,7 @@ final class Interpreter {
         }
     }
 
-    /** Runs instructions up to one that calls or returns, and gives that one. */
+    /** Runs instructions until a call or return instruction, and returns that instruction. */
     private int runToCall(Frame f) {
         LuaValue[] r = f.registers;
         Closure.Cell[] cells = f.closure.cells;

@@ -196,7 +196,7 @@ final class JsonDecoder {
         return true;
     }
 
-    /** -1 if no valid escape begins there. */
+    /** The UTF-16 code unit of the Unicode escape at the index; -1 if there is no valid one. */
     private int escapedUnit(int from) {
         boolean valid = json.startsWith("\\u", from);
         for (int i = 2; i < 6; i++) {

@@ -7,12 +7,12 @@ import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Varargs;
 
-/** The library {@code cjson}: its settings, which last as in Redis, and its encoder. */
+/** The library {@code cjson}: its encoder, and its settings, which persist between scripts as in Redis. */
 final class JsonLibrary {
     /** {@code cjson.null}. */
     static final LuaValue NULL = new Numbered(0, LuaValue.TUSERDATA) {};
 
-    /** The default of both depths, 1,000 in Redis. A higher setting does not count: Java's stack must suffice. */
+    /** The default and the cap of the encode and decode depths (the default in Redis is 1,000). Deeper nesting could overflow Java's stack. */
     private static final int MAX_DEPTH = 200;
 
     private static final int MAX_DIGITS = 14;
@@ -34,7 +34,7 @@ final class JsonLibrary {
             return LuaValue.valueOf(value);
         }
 
-        /** The index of the word is the value. */
+        /** Reads or sets a setting with named choices; the stored value is the index of the word. */
         LuaValue choice(Args args, String... words) {
             if (args.get(1).isboolean()) {
                 value = args.get(1).toboolean() ? 1 : 0;
@@ -134,7 +134,7 @@ final class JsonLibrary {
         out.add(length > 0 ? ']' : '}');
     }
 
-    /** 0 or less for what is written as an object. */
+    /** The length of a table that is encoded as an array; 0 or less if it is encoded as an object. */
     private int arrayLength(Args args, TableShape shape) {
         boolean sparse = sparseRatio.value > 0
                 && shape.highest() > (long) shape.entries() * sparseRatio.value

@@ -33,7 +33,7 @@ public final class LuaEngine implements ScriptEngine {
     private final Table functionGlobals;
     private final Table loadingGlobals;
 
-    /** What libraries see as their global variables. Its metatable leads to those for loading, or to those for calls. */
+    /** The globals table of function libraries. Its metatable points to the globals for loading or for calls, depending on the phase. */
     private final Table libraryView;
 
     private final Table libraryLookup;
@@ -211,7 +211,7 @@ public final class LuaEngine implements ScriptEngine {
         }
     }
 
-    /** All recursion is bounded. If the bounds together still exceed a small stack, the node must not end. */
+    /** Turns a Java stack overflow into a script error. Each recursion is bounded, but together they could exceed a small stack and crash the node. */
     private Varargs guarded(Supplier<Varargs> code) {
         try {
             return code.get();
@@ -243,7 +243,11 @@ public final class LuaEngine implements ScriptEngine {
         byte @Nullable [] description;
         private boolean named;
 
-        /** @throws ScriptError if they are not valid */
+        /**
+         * Parses the arguments.
+         *
+         * @throws ScriptError if they are not valid
+         */
         Registration(Args args) {
             lua = args.lua;
             require(args.count() == 1 || args.count() == 2, "wrong number of arguments to redis.register_function");

@@ -9,7 +9,7 @@ import org.luaj.vm2.Varargs;
 
 /** The libraries {@code math} and {@code bit}. StrictMath gives the same results on every machine. */
 final class MathLibrary {
-    /** The generator of {@code lrand48}, which Redis brings along so that a seed gives the same numbers everywhere (rand.c). */
+    /** The multiplier of {@code lrand48}. Redis has its own copy of this generator, so that a seed gives the same numbers everywhere (rand.c). */
     private static final long FACTOR = 0x5DEECE66DL;
 
     private static final long MASK = (1L << 48) - 1;

@@ -58,7 +58,7 @@ final class MessagePack {
         }
     }
 
-    /** A size below {@code small} is part of the type byte; the type for 32 bits follows the one for 16. */
+    /** Writes a type and size header. A size below {@code small} goes into the type byte; the 32-bit type is {@code type16 + 1}. */
     private static void head(Text out, int size, int small, int smallType, int type16) {
         if (size < small) {
             out.add(smallType | size);
@@ -100,7 +100,7 @@ final class MessagePack {
         }
     }
 
-    /** The offset of the rest, -1 if there is none, and then the values. */
+    /** Unpacks values from an offset. Returns the offset of the remaining data (-1 if there is none), followed by the values. */
     private Varargs readFrom(int offset, int most) {
         if (offset < 0 || most < 0) {
             throw args.error(
@@ -151,7 +151,7 @@ final class MessagePack {
         };
     }
 
-    /** Skips bytes and gives where they begin. */
+    /** Consumes bytes and returns their start offset. */
     private int take(long count) {
         if (count > data.m_length - at) {
             throw args.error("Missing bytes in input.");

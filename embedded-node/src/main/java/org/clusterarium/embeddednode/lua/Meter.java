@@ -17,7 +17,7 @@ final class Meter {
 
     static final int STRING_BYTES = 48;
 
-    /** Code that stays just below the limit is measured again after this part of the limit, not at each allocation. */
+    /** Near the limit, memory is measured again only after it has grown by 1/SLACK of the limit, not at each allocation. */
     private static final int SLACK = 4;
 
     /** The memory of one run of a script, or of a library, whose variables outlive a call. */
@@ -41,10 +41,10 @@ final class Meter {
     private Account account = new Account();
     private long steps;
 
-    /** What the node keeps for the script until its end. */
+    /** Bytes that the node holds for the script until it ends. */
     private long held;
 
-    /** What running builtins have allocated. No variable reaches it yet. */
+    /** Bytes allocated by running builtins that no variable references yet. */
     long unfinished;
 
     Meter(long mostBytes, Interpreter lua) {
@@ -78,7 +78,7 @@ final class Meter {
         }
     }
 
-    /** Counts memory that a variable reaches at once. */
+    /** Counts new memory that is immediately reachable from a variable. */
     void grow(long bytes) {
         account.bytes += bytes;
         if (account.bytes > account.measureAbove) {
@@ -108,7 +108,7 @@ final class Meter {
         held += bytes;
     }
 
-    /** The library keeps a value, and the node that many bytes about it. */
+    /** Adds a value as a root of the library's memory, and counts the bytes that the node stores about it. */
     void keep(LuaValue value, long bytes) {
         hold(Table.ENTRY_BYTES + bytes);
         account.roots.add(value);

@@ -8,7 +8,11 @@ abstract class Numbered extends LuaValue {
     private final int number;
     private final int type;
 
-    /** @param type one of the constants of {@link LuaValue} */
+    /**
+     * Creates a value with the given identity number.
+     *
+     * @param type one of the type constants of {@link LuaValue}
+     */
     Numbered(int number, int type) {
         this.number = number;
         this.type = type;

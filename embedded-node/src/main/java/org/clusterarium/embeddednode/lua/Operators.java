@@ -12,7 +12,7 @@ import org.luaj.vm2.LuaValue;
 final class Operators {
     static final String READ_ONLY = "Attempt to modify a readonly table";
 
-    /** MAXTAGLOOP. */
+    /** The longest chain of {@code __index} or {@code __newindex} handlers (MAXTAGLOOP). */
     private static final int MAX_HANDLERS = 100;
 
     private final Interpreter lua;
@@ -30,7 +30,7 @@ final class Operators {
         return value instanceof Table table ? table.metatable : value instanceof LuaString ? ofStrings : null;
     }
 
-    /** Nil if there is none. */
+    /** The value's metamethod for the event; nil if there is none. */
     LuaValue metamethod(LuaValue value, LuaString event) {
         Table metatable = metatable(value);
         return metatable == null ? Values.NIL : metatable.rawget(event);

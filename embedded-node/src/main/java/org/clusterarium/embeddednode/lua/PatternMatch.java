@@ -28,7 +28,7 @@ final class PatternMatch {
         return letter(0) == '^';
     }
 
-    /** Where a match that begins at {@code start} ends. */
+    /** Tries a match at {@code start}. Returns where it ends, or -1. */
     int at(int start, int patternStart) {
         count = 0;
         depth = 0;
@@ -53,7 +53,7 @@ final class PatternMatch {
         return count == 0 ? new LuaValue[] {args.lua.substring(subject, start, end)} : captures();
     }
 
-    /** 0 at the end: in Lua 5.1 a pattern ends at its first zero byte. */
+    /** The pattern byte at the index; 0 beyond the end. In Lua 5.1 a pattern ends at its first zero byte. */
     private int letter(int p) {
         return p < pattern.m_length ? pattern.luaByte(p) : 0;
     }
@@ -210,7 +210,7 @@ final class PatternMatch {
         };
     }
 
-    /** The set stands between the brackets at {@code first} and {@code last}. */
+    /** Whether the character is in the set between the brackets at {@code first} and {@code last}. */
     private boolean inSet(int c, int first, int last) {
         boolean negated = letter(first + 1) == '^';
         boolean found = false;

@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** One conversion of C's printf. Java's formatter rounds otherwise and has another {@code %g}. */
+/** One conversion of C's printf. Java's formatter rounds differently, and its {@code %g} differs. */
 record Printf(String flags, int width, int precision) {
     /** The precision of a conversion that names none. */
     static final int UNSET = -1;

@@ -12,9 +12,9 @@ import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
 
-/** Adds up the memory of all values that some roots reach. */
+/** Estimates the memory of all values that are reachable from the given roots. */
 final class Reachable {
-    /** Shorter strings count once for each use: LuaJ shares some of them between nodes, by chance. */
+    /** Strings up to this length count once per reference, because LuaJ shares some of them between nodes unpredictably. */
     private static final int SHARED_LENGTH = 64;
 
     private static final int NUMBER_BYTES = 16;

@@ -27,11 +27,15 @@ final class RedisLibrary {
     private final String version;
     private final MessageDigest sha1;
 
-    /** Null between scripts and while a library is loaded. */
+    /** The server of the running script; null between scripts and while a library is loaded. */
     @Nullable
     ScriptServer server;
 
-    /** @param version of Redis, as {@code 7.0.15} */
+    /**
+     * Creates the library.
+     *
+     * @param version the Redis version to report, such as {@code 7.0.15}
+     */
     RedisLibrary(Interpreter lua, String version) {
         this.lua = lua;
         this.version = version;
@@ -42,7 +46,7 @@ final class RedisLibrary {
         }
     }
 
-    /** What a library may use while it is loaded. */
+    /** The part of the {@code redis} table that is available while a function library is loaded. */
     Table basics() {
         int number = Arrays.stream(version.split("\\."))
                 .mapToInt(Integer::parseInt)

@@ -18,7 +18,7 @@ final class Replies {
     static final LuaString FORMAT = Values.string("format");
     static final LuaString STRING = Values.string("string");
 
-    /** Marks an error of a command, which the statistics have counted. */
+    /** The field that marks a command's error as already counted in the error statistics. */
     static final LuaString COUNTED = Values.string("ignore_error_stats_update");
 
     private final Interpreter lua;

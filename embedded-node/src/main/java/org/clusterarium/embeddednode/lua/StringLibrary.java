@@ -34,7 +34,7 @@ final class StringLibrary {
                 .with("upper", args -> mapped(args, c -> c >= 'a' && c <= 'z' ? c - ' ' : c));
     }
 
-    /** A position that counts from 1, or from the end if it is negative, as one from 1; never below 0. */
+    /** Converts a negative position, which counts from the end, to a 1-based one; never below 0. */
     static long absolute(long position, LuaString string) {
         return position < 0 ? Math.max(0, position + string.m_length + 1) : position;
     }
@@ -127,7 +127,7 @@ final class StringLibrary {
         }
     }
 
-    /** As C converts to an unsigned long. */
+    /** Converts a double as C's cast to unsigned long does. */
     static long unsigned(double number) {
         return number >= 0x1p63 ? Values.toLong(number - 0x1p63) ^ Long.MIN_VALUE : Values.toLong(number);
     }

@@ -34,7 +34,7 @@ final class StructLibrary {
                 .with("size", args -> new StructLibrary(args).size());
     }
 
-    /** Reads a number of {@code size} bytes without sign; of more than 8 bytes the lowest count. */
+    /** Reads an unsigned number of {@code size} bytes; beyond 8 bytes, only the lowest 8 are kept. */
     static long readNumber(LuaString data, int from, int size, boolean bigEndian) {
         long number = 0;
         for (int i = 0; i < size; i++) {

@@ -36,7 +36,11 @@ final class Table extends Numbered {
     /** Open addressing: the index in {@link #entries} of a key's value, or 0. */
     private int[] slots = NO_SLOTS;
 
-    /** @param room for that many items */
+    /**
+     * Creates an empty table.
+     *
+     * @param room the initial capacity of the array part
+     */
     Table(int number, int room) {
         super(number, TTABLE);
         items = room == 0 ? Values.NOTHING : new LuaValue[room];
@@ -103,7 +107,7 @@ final class Table extends Numbered {
         }
     }
 
-    /** A full array that is mostly nil, as that of a queue, moves into the hash table instead of growing. */
+    /** Moves a full array part that is mostly nil, such as a queue's, into the hash table instead of growing it. Returns whether it did. */
     private boolean leavesArray() {
         if (size < items.length
                 || size < 64
@@ -163,7 +167,7 @@ final class Table extends Numbered {
         }
     }
 
-    /** The operator {@code #}: a key with a value whose successor has none. */
+    /** The result of the length operator {@code #}: an index whose value is not nil while the next one is; or 0. */
     int border() {
         if (size == 0 || !items[size - 1].isnil()) {
             return size;
@@ -182,10 +186,10 @@ final class Table extends Numbered {
     }
 
     /**
-     * The key after one, with its value; nil after the last.
+     * Implements {@code next}: the following key with its value; nil after the last.
      *
      * @param key nil to get the first
-     * @throws ScriptError if the table does not know the key
+     * @throws ScriptError if the key is not in the table
      */
     Varargs after(LuaValue key, Meter meter) {
         int position;
@@ -213,7 +217,7 @@ final class Table extends Numbered {
         return position < size ? items[position] : entries[2 * (position - size) + 1];
     }
 
-    /** The visitor must not add keys. */
+    /** Visits all keys with non-nil values. The visitor must not add keys. */
     void forEach(BiConsumer<LuaValue, LuaValue> visitor) {
         for (int position = 0; position < size + used / 2; position++) {
             if (!valueAt(position).isnil()) {
@@ -222,7 +226,7 @@ final class Table extends Numbered {
         }
     }
 
-    /** Visits all that it keeps in memory, deleted keys too. */
+    /** Visits every value that the table references, including deleted keys and the metatable. */
     void forEachHeld(Consumer<LuaValue> visitor) {
         Arrays.stream(items, 0, size).forEach(visitor);
         Arrays.stream(entries, 0, used).forEach(visitor);
@@ -253,7 +257,7 @@ final class Table extends Numbered {
         return this;
     }
 
-    /** Estimated, without keys and values. */
+    /** The table's estimated memory in bytes, without its keys and values. */
     long ownBytes() {
         return EMPTY_BYTES + (long) REFERENCE_BYTES * (items.length + entries.length);
     }

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.lua;
 import java.util.Arrays;
 import org.luaj.vm2.LuaString;
 
-/** A string that a builtin puts together. It counts for the limit of memory while it grows. */
+/** A byte string builder for builtins. Its growth counts towards the memory limit. */
 final class Text {
     private final Meter meter;
     private byte[] bytes = new byte[64];

@@ -31,7 +31,7 @@ final class Values {
         return new String(string.m_bytes, string.m_offset, string.m_length, StandardCharsets.ISO_8859_1);
     }
 
-    /** A copy. */
+    /** A copy of the string's bytes. */
     static byte[] bytes(LuaString string) {
         return Arrays.copyOfRange(string.m_bytes, string.m_offset, string.m_offset + string.m_length);
     }
@@ -80,7 +80,7 @@ final class Values {
         };
     }
 
-    /** As C converts on x86-64: what does not fit becomes the lowest number. */
+    /** Converts as C does on x86-64: NaN and values out of range become {@link Long#MIN_VALUE}. */
     static long toLong(double number) {
         return number >= -0x1p63 && number < 0x1p63 ? (long) number : Long.MIN_VALUE;
     }

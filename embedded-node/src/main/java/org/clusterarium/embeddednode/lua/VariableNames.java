@@ -17,7 +17,7 @@ final class VariableNames {
         return NOWHERE - 1 - index;
     }
 
-    /** Null if the operand of the running instruction has no name. */
+    /** Describes the variable behind an operand of the running instruction; null if it has no name. */
     static @Nullable String of(Frame frame, int place) {
         Prototype code = frame.closure.code;
         if (place < NOWHERE) {

@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.ClientListing;
 
-/** Clients coming, asking, waiting and going (networking.c: acceptCommonHandler, processInputBuffer, clientsCron). */
+/** Handles client events: connects, commands, disconnects and idle timeouts (networking.c: acceptCommonHandler, processInputBuffer, clientsCron). */
 final class ClientInputs {
     private static final long MILLIS_PER_SECOND = 1000;
     private static final String PROTECTED =
@@ -33,7 +33,7 @@ final class ClientInputs {
         this.runner = runner;
     }
 
-    /** Handles the beginning or the end of a connection; false for another input. */
+    /** Handles a client's connect, disconnect or protocol error. Returns false for any other input. */
     boolean handles(Input input) {
         if (input instanceof Input.ClientOpened opened) {
             opened(opened);
@@ -124,7 +124,7 @@ final class ClientInputs {
         return done;
     }
 
-    /** After commands ran: sends the replies, closes who asked for it, and stops reading from who has to wait. */
+    /** After commands have run, closes the client if requested. Otherwise flushes its replies and suspends reading while it has commands waiting. */
     private void settle(Client client) {
         if (client.closing) {
             server.clients().close(client);
@@ -148,7 +148,7 @@ final class ClientInputs {
         }
     }
 
-    /** Closes clients that have been silent for longer than {@code timeout} seconds; looks once a second. */
+    /** Closes clients that have been idle for longer than {@code timeout} seconds. Checks once a second. */
     void closeIdle() {
         long timeout = server.config().get(Directives.TIMEOUT) * MILLIS_PER_SECOND;
         long now = server.nowMillis();

@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.NodeStats;
 import org.jspecify.annotations.Nullable;
 
-/** The connected clients, which of them wait, and until when clients are paused. */
+/** The connected clients, with their blocked state, pending replies and the CLIENT PAUSE state. */
 final class ClientRegistry implements Clients {
     private final Map<Long, Client> clients = new LinkedHashMap<>();
     /** Clients whose waiting commands may go on at the end of the step. */
@@ -80,7 +80,7 @@ final class ClientRegistry implements Clients {
         }
     }
 
-    /** Ends a step. */
+    /** Sends the replies deferred by {@link #flushLater}; called at the end of each step. */
     void flushPending() {
         if (!toFlush.isEmpty()) {
             toFlush.values().forEach(this::flush);

@@ -8,6 +8,6 @@ interface CommandRunner {
     /** Runs a command, or refuses it, and writes the reply; false when it has to wait because clients are paused. */
     boolean dispatch(Client client, byte[][] args);
 
-    /** These commands of a client come next. */
+    /** Announces a client's next commands, so that their keys can be prefetched. */
     default void expect(Client client, List<byte[][]> commands) {}
 }

@@ -33,7 +33,7 @@ final class Dispatcher implements CommandRunner {
 
     /** Executes the commands of other clients in the middle of a slow script. */
     private final Execution inBetween;
-    /** When the command before was done: the next one begins then, so that each costs one look at the clock. */
+    /** When the previous command ended. It serves as the next one's start time, so each command needs only one clock reading. */
     private long doneNanos;
 
     Dispatcher(Kernel kernel, CommandTable table, Transactions transactions) {
@@ -71,7 +71,7 @@ final class Dispatcher implements CommandRunner {
         return gate;
     }
 
-    /** A step begins. */
+    /** Reads the clock at the start of a step, for timing its first command. */
     void begin() {
         doneNanos = kernel.host().nanoTime();
     }
@@ -82,7 +82,7 @@ final class Dispatcher implements CommandRunner {
         return table.ofCall(args);
     }
 
-    /** The command that a client sent, remembered for CLIENT LIST whether it may run or not. */
+    /** Looks up a client's command and records its name for CLIENT LIST, even if it is then refused. */
     private @Nullable Command findNext(Client client, byte[][] args) {
         Command command = find(args);
         client.lastCommand =
@@ -254,7 +254,7 @@ final class Dispatcher implements CommandRunner {
         passOn(call, db, command, args);
     }
 
-    /** Tells watchers, blocked clients, subscribers and replicas what a command has changed. */
+    /** Reports a command's changes to WATCH, blocked clients, keyspace event subscribers, replicas and the AOF. */
     private void passOn(Execution call, int db, Command command, byte[][] args) {
         Client client = call.client();
         if (call.hasChanges() && kernel.events.isWanted()) {
@@ -292,7 +292,7 @@ final class Dispatcher implements CommandRunner {
         client.lastWriteOffset = kernel.replication().offset();
     }
 
-    /** Takes a reply back that the client does not want to hear (CLIENT REPLY). */
+    /** Discards the reply after the mark if CLIENT REPLY has turned replies off. */
     static void suppressIfAsked(Client client, int mark) {
         if (client.replyMode != Client.ReplyMode.ON) {
             suppress(client, mark);

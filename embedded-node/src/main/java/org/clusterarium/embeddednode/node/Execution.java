@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.jspecify.annotations.Nullable;
 
-/** The call that runs now; one object for all calls, since one runs at a time. */
+/** The state of the running command call. The object is reused, because calls run one at a time. */
 final class Execution implements CommandCall {
     private final ServerFrame server;
     private final boolean queued;
@@ -25,18 +25,22 @@ final class Execution implements CommandCall {
     byte @Nullable [] unchangedKey;
     long sleptNanos;
 
-    /** Where its writes go; only a script changes that. */
+    /** Whether writes are propagated to the AOF and to replicas; only a script's {@code redis.set_repl} changes that. */
     boolean toAof = true;
 
     boolean toReplicas = true;
 
-    /** @param queued whether for commands of transactions and scripts */
+    /**
+     * Creates a reusable call.
+     *
+     * @param queued whether it runs the commands of transactions and scripts
+     */
     Execution(ServerFrame server, boolean queued) {
         this.server = server;
         this.queued = queued;
     }
 
-    /** Runs a command. If it throws an error, the error replaces what it has answered. */
+    /** Runs a command. If it throws a {@link CommandError}, the error replaces its partial reply. */
     void run(Client caller, Command command, byte[][] arguments) {
         client = caller;
         args = arguments;
@@ -97,7 +101,7 @@ final class Execution implements CommandCall {
         message = true;
     }
 
-    /** Whether the call is a message for replicas. */
+    /** Whether the call is propagated only to replicas and not to the AOF, as PUBLISH is. */
     boolean isForReplicas() {
         return message;
     }
@@ -117,7 +121,7 @@ final class Execution implements CommandCall {
         sleptNanos = micros * 1000;
     }
 
-    /** Whether the dataset changed in a way that WATCH is about. */
+    /** Whether the call changed the dataset in a way that makes transactions that WATCH its keys fail. */
     boolean breaksWatches() {
         return hasChanges() && !keepsWatchers;
     }

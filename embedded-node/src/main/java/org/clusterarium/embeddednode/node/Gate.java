@@ -18,7 +18,7 @@ import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
 import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 import org.jspecify.annotations.Nullable;
 
-/** May this client run this command here and now? The checks of processCommand (server.c) in its order. */
+/** Decides whether a client may run a command now. Performs the checks of processCommand (server.c) in the same order. */
 final class Gate {
     static final String OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
     static final String STALE = "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
@@ -37,7 +37,7 @@ final class Gate {
         this.lookup = lookup;
     }
 
-    /** What every kind of server asks first: are there enough arguments, and has the client logged in? */
+    /** The first checks of every kind of server: argument count and authentication. Returns the error, or null if both pass. */
     static @Nullable String callerRefusal(ServerFrame server, Client client, Command command, byte[][] args) {
         if (!command.acceptsCount(args.length)) {
             return CommandError.arity(command.spec().name()).text();
@@ -49,10 +49,10 @@ final class Gate {
     }
 
     /**
-     * The error line without dash, or null when the command may run.
+     * Returns the error line without its dash, or null if the command may run.
      *
-     * @param listed the command as the table and the ACL rules have it
-     * @param command the same with the flags of its script, if it has one
+     * @param listed the command as the command table and the ACL rules define it
+     * @param command the command with the flags of its script, if it runs one
      */
     @Nullable
     String refusal(Client client, Command listed, Command command, byte[][] args) {
@@ -95,7 +95,7 @@ final class Gate {
         return refusal;
     }
 
-    /** Where the cluster serves the command, null for here; EXEC is decided by the keys of all queued commands. */
+    /** Returns the cluster's redirection error, or null if this node serves the command. EXEC is routed by the keys of all queued commands. */
     @Nullable
     String elsewhere(Client client, Command command, byte[][] args) {
         ClusterService cluster = kernel.cluster();
@@ -110,7 +110,7 @@ final class Gate {
         return command.hasKeys() ? cluster.redirect(client, command.spec(), command.keys(args)) : null;
     }
 
-    /** Whether an error is about the place of a key rather than about the command. */
+    /** Whether an error comes from cluster routing: MOVED, ASK, CLUSTERDOWN, CROSSSLOT or TRYAGAIN. */
     static boolean isRedirection(String refusal) {
         return REDIRECTIONS.contains(refusal.substring(0, Math.max(0, refusal.indexOf(' '))));
     }
@@ -126,7 +126,7 @@ final class Gate {
                 : STALE;
     }
 
-    /** Why this master or replica takes no writes; null if it does. */
+    /** Returns the READONLY or NOREPLICAS error if this node refuses writes, otherwise null. */
     @Nullable
     String roleRefusalOfWrites() {
         ReplicationService replication = kernel.replication();
@@ -161,7 +161,7 @@ final class Gate {
                 || command.spec().name().equals("ping");
     }
 
-    /** A transaction grows with each queued command. */
+    /** Whether the command is refused when memory is full. That includes every queued command, because it makes the transaction grow. */
     private static boolean needsMemory(Client client, Command command) {
         return command.needsMemory
                 || (client.transaction != null && !command.isNeverQueued)
@@ -185,7 +185,7 @@ final class Gate {
                                 || isExecThat(client, command, transaction -> transaction.mayReplicate));
     }
 
-    /** What lookups do about expired keys; without a client: in the timer. A pause keeps the dataset as it is (expireIfNeeded). */
+    /** How lookups treat expired keys; the client is null for the timer. A write pause must leave the dataset unchanged (expireIfNeeded). */
     ExpiryMode expiryMode(@Nullable Client client) {
         if ((client != null && client.isMasterLink) || kernel.persistence().isLoading()) {
             return ExpiryMode.IGNORE;

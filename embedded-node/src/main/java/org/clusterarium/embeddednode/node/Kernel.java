@@ -23,7 +23,7 @@ import org.clusterarium.embeddednode.data.command.SlowLog;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.jspecify.annotations.Nullable;
 
-/** The node's parts, wired: what {@link NodeEnvironment} shows of them, and the effects of the current step. */
+/** Wires the parts of a node together, exposes them as {@link NodeEnvironment}, and collects the effects of the current step. */
 final class Kernel extends ServerFrame implements NodeEnvironment {
     private final Databases databases;
     private @Nullable ReplicationService replication;
@@ -59,7 +59,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         onClientClosed(blocked::closed);
     }
 
-    /** Where commands on keys of a slot are counted, null where they never are. */
+    /** The per-slot usage counters, or null if this node does not keep any. */
     @Nullable
     SlotUsage usage() {
         return usage;
@@ -210,10 +210,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
         return wired(dispatcher).keysOf(command);
     }
 
-    /**
-     * The way of writes to replicas and the AOF. What is written atomically goes out as one block of MULTI and EXEC, unless it is a single command
-     * (propagatePendingCommands, server.c).
-     */
+    /** Propagates writes to replicas and the AOF. Several atomic writes are wrapped in MULTI and EXEC (propagatePendingCommands, server.c). */
     static final class Propagation {
         private static final byte[][] MULTI = {Arguments.bytes("MULTI")};
         private static final byte[][] EXEC = {Arguments.bytes("EXEC")};
@@ -254,7 +251,7 @@ final class Kernel extends ServerFrame implements NodeEnvironment {
             add(db, command, true, true);
         }
 
-        /** Messages are for replicas only, and a script can choose. */
+        /** Propagates a write to the chosen targets. Pub/sub messages go to replicas only, and a script can choose its targets. */
         void add(int db, byte[][] command, boolean toAof, boolean toReplicas) {
             Write write = new Write(db, command, toAof, toReplicas);
             if (depth == 0) {

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.node;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.keyspace.Eviction;
 
-/** Keeps the dataset below {@code maxmemory}, or tells that memory is short. Estimates a large dataset at most every 10 ms. */
+/** Enforces {@code maxmemory}: evicts keys, or reports that the limit is exceeded. Estimates the size of a large dataset at most every 10 ms. */
 final class Memory {
     private static final long SAMPLE_MICROS = 10_000;
     private static final int FEW_KEYS = 100;
@@ -32,7 +32,7 @@ final class Memory {
         return used > most;
     }
 
-    /** Between commands. A replica waits for the DEL of its master, and a paused master must not change its keys. */
+    /** Evicts keys; call it between commands. A replica waits for its master's DEL instead, and a paused master must not change its keys. */
     void evict() {
         long most = kernel.config().get(Directives.MAXMEMORY);
         if (most == 0) {

@@ -16,7 +16,7 @@ final class NewerWrites {
 
     private NewerWrites() {}
 
-    /** The commands to execute instead of one: itself if it is old enough, none if it changes no data that this node has. */
+    /** Returns the commands to execute instead: the command itself if it needs no translation, none if it changes no data that this node stores. */
     static List<byte[][]> older(byte[][] args, Keyspace keyspace) {
         if (args.length < 2) {
             return List.<byte[][]>of(args);
@@ -60,7 +60,7 @@ final class NewerWrites {
         return all;
     }
 
-    /** A message that an idempotent producer sends again comes with {@code *} as its id: the stream has it. */
+    /** Removes the idempotency options from XADD. A resent entry has {@code *} as its id and is dropped, because the stream already contains it. */
     private static List<byte[][]> add(byte[][] args) {
         int at = 2;
         while (at + 3 < args.length) {
@@ -91,7 +91,7 @@ final class NewerWrites {
         return words.toArray(byte[][]::new);
     }
 
-    /** {@code TRIMSLOTS RANGES number first last …}: the keys of slots that another master has now. */
+    /** Translates {@code TRIMSLOTS RANGES number first last …} into a DEL for each key of these slots, which another master now owns. */
     private static List<byte[][]> deleteSlots(byte[][] args, Keyspace keyspace) {
         List<byte[][]> all = new ArrayList<>();
         for (int at = 3; at + 1 < args.length; at += 2) {
@@ -105,7 +105,7 @@ final class NewerWrites {
         return all;
     }
 
-    /** What a master tells its replicas about slot migrations. */
+    /** Whether this is CLUSTER SYNCSLOTS CONF, which informs replicas about slot migrations. */
     private static boolean isNote(byte[][] args) {
         return args.length > 2 && Arguments.is(args[1], "syncslots") && Arguments.is(args[2], "conf");
     }

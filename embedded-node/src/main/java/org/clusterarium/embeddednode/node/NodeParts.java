@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.protocol.cluster.ClusterCore;
 import org.clusterarium.embeddednode.protocol.replication.ReplicationCore;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the parts of a node that live in packages of their own. Each is made once, in this order; they may ask for each other later, not while made. */
+/** Creates the parts of a node that have their own packages, each once and in this order. Parts must not access each other during construction. */
 public interface NodeParts {
     /** The parts of a real node. */
     NodeParts STANDARD = new NodeParts() {};

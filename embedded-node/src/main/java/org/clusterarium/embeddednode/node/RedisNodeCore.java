@@ -14,8 +14,8 @@ import org.clusterarium.embeddednode.data.command.MigrateCommand;
 import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 
 /**
- * The node: gives each input to the part it concerns and collects the effects. Clients come first in {@link ClientInputs}; bus, replication and
- * files have parts of their own behind {@link ClusterService}, {@link ReplicationService} and {@link PersistenceService}.
+ * The core of a Redis node: routes each input to the responsible part and collects the effects.
+ * The parts are {@link ClientInputs}, {@link ClusterService} (bus), {@link ReplicationService} and {@link PersistenceService} (files).
  */
 public final class RedisNodeCore implements NodeCore {
     private final Kernel kernel;
@@ -61,7 +61,7 @@ public final class RedisNodeCore implements NodeCore {
         return kernel.effects();
     }
 
-    /** Clients get BUSY during a slow script, and other nodes get their PONG. Timers, the master and files wait. */
+    /** Whether an input is handled during a slow script. Clients get BUSY and other nodes get their PONG; timers, the master link and files wait. */
     static boolean isAdmittedWhileBusy(Input input) {
         return isOfBus(input)
                 || input instanceof Input.ClientOpened

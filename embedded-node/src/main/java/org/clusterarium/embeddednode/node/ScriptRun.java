@@ -53,7 +53,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         }
     }
 
-    /** Why it must not begin; null if it may. The {@link Gate} has checked most of this, but not for a script in a transaction. */
+    /** Returns the error if the script must not start, otherwise null. The {@link Gate} checks most of this, but not for a script in a transaction. */
     @Nullable
     String refusal() {
         Gate gate = kernel.dispatcher().gate();
@@ -108,7 +108,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
                             + " KILL command. Script name is: " + script.name() + ".");
         }
         host.serveWhileBusy(kernel.takeEffects(), caller.id(), RedisNodeCore::isAdmittedWhileBusy);
-        // those of the steps in between are carried out
+        // discard the effects of the nested steps: they have already been carried out
         kernel.takeEffects();
         if (killed) {
             log(LogLevel.WARNING, "Lua script killed by user with SCRIPT KILL.");
@@ -151,7 +151,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
                 : kernel.keysOf(command);
     }
 
-    /** Replicas, subscribers and monitors get it after the script. */
+    /** Counts the bytes of a command that stays buffered for replicas, subscribers and monitors until the script ends. */
     private void hold(byte[][] args) {
         for (byte[] argument : args) {
             heldBytes += ARGUMENT_BYTES + argument.length;

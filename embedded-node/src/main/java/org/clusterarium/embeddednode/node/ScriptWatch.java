@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.core.ScriptException;
 import org.clusterarium.embeddednode.core.ScriptHost;
 import org.clusterarium.embeddednode.core.ScriptServer;
 
-/** Ends code that runs while the process ends, or longer than virtual time allows. */
+/** Watchdog for Lua code: aborts it when the process shuts down or when it exceeds the step limit of a simulation. */
 abstract class ScriptWatch implements ScriptServer.Supervisor {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -21,9 +21,9 @@ abstract class ScriptWatch implements ScriptServer.Supervisor {
     }
 
     /**
-     * The code is still running after that time.
+     * Called periodically with the time that the code has been running.
      *
-     * @throws ScriptException to end it
+     * @throws ScriptException to abort the code
      */
     abstract void running(long millis);
 

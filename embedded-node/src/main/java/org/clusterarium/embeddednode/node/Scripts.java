@@ -21,7 +21,7 @@ import org.clusterarium.embeddednode.data.script.Script;
 import org.clusterarium.embeddednode.data.script.Scripting;
 import org.jspecify.annotations.Nullable;
 
-/** Starts scripts and knows the one that runs (script.c). */
+/** Starts scripts and tracks the one that is running (script.c). */
 final class Scripts implements Scripting {
     private static final long LOAD_MILLIS = 500;
 
@@ -42,7 +42,7 @@ final class Scripts implements Scripting {
         return rows;
     }
 
-    /** Its lines of INFO memory. */
+    /** Appends the scripting fields of INFO memory. */
     void info(StringBuilder text) {
         long functionBytes =
                 libraries.code().stream().mapToLong(code -> code.length).sum();
@@ -138,12 +138,12 @@ final class Scripts implements Scripting {
         };
     }
 
-    /** Whether a script runs. A step that begins meanwhile is one that {@link ScriptHost#serveWhileBusy} makes. */
+    /** Whether a script is running. Any step that begins meanwhile comes from {@link ScriptHost#serveWhileBusy}. */
     boolean isRunning() {
         return run != null;
     }
 
-    /** What a command is told that may not run now; null while no script runs. */
+    /** The BUSY error for commands that must not run during a script; null if no script is running. */
     @Nullable
     String busy() {
         return run == null ? null : run.running().script().kind().busy();

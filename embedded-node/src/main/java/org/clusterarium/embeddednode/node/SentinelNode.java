@@ -33,9 +33,9 @@ import org.clusterarium.embeddednode.protocol.sentinel.SentinelCore;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** A Sentinel as a server: clients and their few commands around a {@link SentinelCore}. */
+/** A Sentinel server: adds client handling and the few supported commands to a {@link SentinelCore}. */
 public final class SentinelNode implements NodeCore {
-    /** With SENTINEL, all that a Sentinel knows. */
+    /** The general server commands that a Sentinel supports too. */
     private static final Set<String> COMMANDS = Set.of(
             "acl",
             "auth",
@@ -82,7 +82,7 @@ public final class SentinelNode implements NodeCore {
         return new SentinelNode(boot);
     }
 
-    /** What every server has; a Sentinel needs nothing else. */
+    /** The common server parts; a Sentinel needs no others. */
     private static final class Frame extends ServerFrame {
         Frame(NodeBoot boot) {
             super(boot);
@@ -206,7 +206,7 @@ public final class SentinelNode implements NodeCore {
         private final Execution execution;
         private final Runnable beforeReply;
 
-        /** @param beforeReply what is to happen after a command ran and before its client hears of it */
+        /** @param beforeReply runs after each command, before the reply is sent to the client */
         KeylessDispatcher(ServerFrame server, CommandTable table, Runnable beforeReply) {
             this.server = server;
             this.table = table;

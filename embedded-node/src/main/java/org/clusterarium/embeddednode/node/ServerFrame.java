@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.data.command.PubSub;
 import org.clusterarium.embeddednode.data.command.Tracking;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 
-/** What every kind of server is made of, with keys or without: clients, users, channels, counters, and the effects of the current step. */
+/** The parts common to Redis nodes and Sentinels: clients, users, channels, counters, and the effects of the current step. */
 abstract class ServerFrame implements ServerEnvironment {
     private final ConfigStore config;
     private final NodeRandom random;
@@ -40,7 +40,7 @@ abstract class ServerFrame implements ServerEnvironment {
         onClientClosed(tracking::forget);
     }
 
-    /** Who else is to know when a client is gone. */
+    /** Registers a listener that is called when a client is closed. */
     void onClientClosed(Consumer<Client> told) {
         closedListeners.add(told);
     }
@@ -59,7 +59,7 @@ abstract class ServerFrame implements ServerEnvironment {
         return effects;
     }
 
-    /** The effects so far; the step goes on without them. */
+    /** Removes and returns the effects collected so far, without ending the step. */
     List<Effect> takeEffects() {
         List<Effect> taken = effects();
         effects = new ArrayList<>();

@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.core.NodeBoot;
 import org.clusterarium.embeddednode.core.NodeCore;
 
-/** What a process is. Everything around the core is the same for both. */
+/** Whether a process is a Redis server or a Sentinel. Only the core differs between the two. */
 public enum ServerKind {
     /** A server with keys: alone, a replica, or in a cluster. */
     REDIS(true) {
@@ -13,7 +13,7 @@ public enum ServerKind {
             return NodeFactory.create(boot);
         }
     },
-    /** A Sentinel. Its configuration must come from a file, which is its memory. */
+    /** A Sentinel. Its configuration must come from a file, because it persists its state there. */
     SENTINEL(false) {
         @Override
         public NodeCore create(NodeBoot boot) throws ConfigException {
@@ -27,7 +27,7 @@ public enum ServerKind {
         this.keepsKeys = keepsKeys;
     }
 
-    /** Whether the files of a dataset in its folder are its own. */
+    /** Whether this kind of server has a dataset, and so owns the dataset files in its folder. */
     public boolean keepsKeys() {
         return keepsKeys;
     }

@@ -26,7 +26,7 @@ final class Transactions {
 
     private final Kernel kernel;
     private final WatchedKeys watched;
-    /** The transaction that a MIGRATE or CONFIG REWRITE has stopped; one at most, since no other client runs a command meanwhile. */
+    /** The transaction suspended by a MIGRATE or CONFIG REWRITE. There is at most one, since no other client runs a command meanwhile. */
     private @Nullable Rest waiting;
 
     Transactions(Kernel kernel) {
@@ -107,8 +107,8 @@ final class Transactions {
     private record Rest(Client client, Transaction transaction, int next) {}
 
     /**
-     * Runs commands to the end, or to one that waits for another server or for the disk: then the rest waits, all other clients are held, and what was done
-     * goes to replicas and the AOF as a block of its own.
+     * Runs the queued commands until one blocks on another server or the disk. The rest of the transaction and all other clients then wait.
+     * The completed part is propagated to replicas and the AOF as a separate block.
      */
     private void proceed(Rest from) {
         Client client = from.client();
@@ -130,7 +130,7 @@ final class Transactions {
         }
     }
 
-    /** What a command of that client waited for is done: goes on with its transaction, even if it is gone. True when it waits again. */
+    /** Continues a client's suspended transaction, even if the client has disconnected. Returns true if the transaction blocks again. */
     boolean resume(Client client) {
         Rest rest = waiting;
         if (rest == null || rest.client() != client) {
@@ -213,7 +213,7 @@ final class Transactions {
 
     /** Which client watches which keys (multi.c: watchForKey, touchWatchedKey, isWatchedKeyExpired). */
     static final class WatchedKeys {
-        /** @param existed whether the key was there for clients when the watch began: one that was gone already cannot go again */
+        /** @param existed whether the key was visible to clients when the watch began; removing an already expired key must not break the watch */
         private record Watch(Client client, Place place, boolean existed) {}
 
         private record Place(int db, byte[] key) {}
@@ -270,7 +270,7 @@ final class Transactions {
             }
         }
 
-        /** A database was emptied or exchanged with another: its keys that were there, or are there now, changed. */
+        /** Handles a flushed or swapped database: every watched key that existed before or exists now counts as changed. */
         void touchedAll(int db) {
             byPlace.forEach((place, watches) -> {
                 if (place.db() == db) {
@@ -279,7 +279,7 @@ final class Transactions {
             });
         }
 
-        /** Whether a key that the client watches and that was there has gone, by its time or with its slot. */
+        /** Whether a watched key that existed at WATCH has since expired or been removed with its slot. */
         boolean lostOne(Client client) {
             return byClient.getOrDefault(client.id(), List.of()).stream()
                     .anyMatch(watch -> watch.existed() && !isThere(watch.place()));

@@ -9,13 +9,13 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.jspecify.annotations.Nullable;
 
-/** What a call of a command that does not exist is answered (processCommand, server.c). */
+/** Builds the error reply for an unknown command (processCommand, server.c). */
 final class UnknownCommand {
     private static final int SHOWN_BYTES = 128;
 
     private UnknownCommand() {}
 
-    /** The error line without dash; null for the beginning of an HTTP request, whose sender is closed. */
+    /** Returns the error line without its dash. For the start of an HTTP request, closes the client and returns null. */
     static byte @Nullable [] answer(ServerEnvironment server, CommandTable table, Client client, byte[][] args) {
         if (table.find(args[0]) != null) {
             return Arguments.bytes(CommandError.unknownSubcommand(Arguments.text(args[0]), args[1])

@@ -69,12 +69,12 @@ public final class Decimal {
         return negative || value != Long.MIN_VALUE;
     }
 
-    /** The integer; only after {@link #isLong} said yes. */
+    /** Parses an integer that {@link #isLong} has accepted. */
     public static long toLong(byte[] text) {
         return toLong(text, 0, text.length);
     }
 
-    /** The integer; only after {@link #isLong} said yes. */
+    /** Parses a range that {@link #isLong} has accepted. */
     public static long toLong(byte[] text, int from, int to) {
         boolean negative = text[from] == '-';
         long value = 0;

@@ -47,7 +47,7 @@ public final class DoubleText {
         return value == 0 && 1 / value < 0 ? "-0" : Long.toString((long) value);
     }
 
-    /** No more digits than tell the number from all others, as servers since redis 7.2 print it (d2string, fpconv_dtoa). Never NaN. */
+    /** The shortest text that reads back as the same double, as servers since redis 7.2 print it (d2string, fpconv_dtoa). Not for NaN. */
     public static String shortest(double value) {
         if (Math.abs(value) <= FULL_INTEGERS && value == (long) value) {
             return integer(value);
@@ -78,10 +78,7 @@ public final class DoubleText {
                 + Math.abs(exponent);
     }
 
-    /**
-     * A number as an argument that is a double (string2d, util.c); NaN for what is none: space before it, or too large or too small for a
-     * double, or longer than {@value #LONGEST} bytes.
-     */
+    /** Parses a double strictly (string2d, util.c). Returns NaN for invalid text, leading space, overflow, underflow, or more than {@value #LONGEST} bytes. */
     public static double exact(byte[] text) {
         if (text.length <= EXACT_DIGITS && Decimal.isLong(text)) {
             return Decimal.toLong(text);
@@ -96,19 +93,19 @@ public final class DoubleText {
         return overflow || underflow ? Double.NaN : value;
     }
 
-    /** A number from a place on, as plain strtod reads it: {@link #cText} of it, and nothing at all is 0; NaN for what is none. */
+    /** Parses a double from an offset as plain strtod does, after trimming with {@link #cText}. Empty text gives 0, invalid text NaN. */
     public static double lenient(byte[] text, int from) {
         byte[] number = cText(text, from);
         return number.length == 0 ? 0 : parse(lowerCase(number));
     }
 
-    /** As {@link #lenient} from the beginning on, and NaN for what is too large or too small for a double. */
+    /** Like {@link #lenient} from offset 0, but also returns NaN on overflow or underflow. */
     public static double lenientInRange(byte[] text) {
         byte[] number = cText(text, 0);
         return number.length == 0 ? 0 : exact(number);
     }
 
-    /** Up to a zero byte, and without the space before a number. */
+    /** The text up to the first zero byte, without leading space. */
     private static byte[] cText(byte[] text, int from) {
         int end = from;
         while (end < text.length && text[end] != 0) {

@@ -43,7 +43,7 @@ public final class ReplyWriter {
         return buffer.length;
     }
 
-    /** The most bytes that were taken at once. */
+    /** The largest number of bytes that the buffer has held. */
     public int peak() {
         return Math.max(peak, length);
     }
@@ -179,12 +179,12 @@ public final class ReplyWriter {
         items.forEach(write);
     }
 
-    /** Puts the head of an array before what was written since the mark (a former {@link #length()}): its size elements. */
+    /** Inserts an array header at the mark (an earlier {@link #length()}), for the {@code size} elements written since. */
     public void arrayAt(int mark, int size) {
         headAt(mark, '*', size);
     }
 
-    /** As {@link #arrayAt} for a map of pairs, in RESP2 an array of arrays of two, whose heads must be there already. */
+    /** Like {@link #arrayAt}, for a map. In RESP2 it is an array of two-element arrays, whose headers the caller must have written. */
     public void mapAt(int mark, int pairs) {
         headAt(mark, protocol == 2 ? '*' : '%', pairs);
     }
@@ -202,7 +202,7 @@ public final class ReplyWriter {
         moveTo(mark, end);
     }
 
-    /** Moves what was written last, from that place on, to the mark. */
+    /** Moves the bytes written after {@code end} to the mark. */
     private void moveTo(int mark, int end) {
         byte[] head = Arrays.copyOfRange(buffer, end, length);
         System.arraycopy(buffer, mark, buffer, mark + head.length, end - mark);

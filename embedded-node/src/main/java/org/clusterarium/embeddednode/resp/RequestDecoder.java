@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a client's byte stream into commands, inline and multibulk, with redis-server's limits and error texts (readQueryFromClient,
- * processInlineBuffer and processMultibulkBuffer of networking.c, 7.0). Bytes may come in any slicing. Memory is taken for bytes that have
- * arrived, never for a length that was only announced.
+ * Splits a client's byte stream into inline and multibulk commands, with redis-server's limits and error texts\n(readQueryFromClient, processInlineBuffer and
+ * processMultibulkBuffer of networking.c, 7.0).
+ * Bytes may arrive in chunks of any size. Memory is allocated only for bytes that have arrived, never for an announced length.
  *
- * <p>Use: {@link #feed}, then {@link #drain} until it gives no command, handing each batch to the core <em>before</em> the next call: what a
- * client may send next can depend on a command before it (AUTH). Then ask {@link #error}.
+ * <p>Call {@link #feed}, then {@link #drain} until it returns no command, then check {@link #error}.
+ * Pass each batch to the core <em>before</em> the next call: a command such as AUTH changes what the client may send next.
  */
 public final class RequestDecoder {
     /** {@code client-query-buffer-limit} by default, in bytes. */
@@ -23,7 +23,7 @@ public final class RequestDecoder {
     private static final int LINE_LIMIT = 64 * 1024;
     private static final int UNAUTHENTICATED_ARGUMENTS = 10;
     private static final int UNAUTHENTICATED_BULK = 16 * 1024;
-    /** Room taken for announced arguments before they come. */
+    /** The maximum number of argument slots allocated before the arguments arrive. */
     private static final int FIRST_ARGUMENTS = 64;
 
     private static final int BIG_ARGUMENT = 32 * 1024;
@@ -53,7 +53,7 @@ public final class RequestDecoder {
     private byte[] name = NOTHING;
 
     private int bulkLength = NONE;
-    /** What has come of a big argument, else null. */
+    /** The received part of a big argument, or null. */
     private byte @Nullable [] big;
 
     private int bigLength;
@@ -70,15 +70,15 @@ public final class RequestDecoder {
         this.bulkLimit = Math.min(bulkLimit, Integer.MAX_VALUE - 64);
     }
 
-    /** Whether the client is authenticated, or needs not be. Until then (the start) it may send small commands only, which come one by one. */
+    /** Sets whether the client is authenticated or needs no authentication. Until then it may send only small commands, which are returned one at a time. */
     public void authenticated(boolean value) {
         authenticated = value;
     }
 
     /**
-     * Why the stream cannot be read on, once {@link #drain} has given all commands before: {@code ERR Protocol error: …} for
-     * {@link org.clusterarium.embeddednode.core.Input.ClientProtocolError}; empty when the query buffer limit was passed, where redis-server
-     * closes without a word. Null while all is well.
+     * The fatal stream error, or null; check it after {@link #drain} has returned all earlier commands.
+     * It is {@code ERR Protocol error: …} for {@link org.clusterarium.embeddednode.core.Input.ClientProtocolError}.
+     * It is empty if the query buffer limit was exceeded, where redis-server closes without a reply.
      */
     public @Nullable String error() {
         return error;
@@ -113,7 +113,7 @@ public final class RequestDecoder {
         end = kept;
     }
 
-    /** The commands that are complete: the name first, never empty. One at most while not authenticated. The last call gives none. */
+    /** Returns the complete commands, each non-empty with its name first; at most one while not authenticated. Call it until the list is empty. */
     public List<byte[][]> drain() {
         byte[][] command = next();
         if (command == null) {
@@ -191,7 +191,7 @@ public final class RequestDecoder {
         return true;
     }
 
-    /** The number of a header line, which is read then; {@link #UNREADABLE} when more bytes are needed or it is wrong. */
+    /** Consumes a header line and returns its number; {@link #UNREADABLE} if the line is incomplete or invalid. */
     private long header(String what, String tooLong) {
         int number = shortHeader();
         if (number > 0) {
@@ -214,7 +214,7 @@ public final class RequestDecoder {
         return any;
     }
 
-    /** The number of a header line as nearly all are: all there, at most {@link #SHORT_NUMBER} digits, no zero first. 0 for another. */
+    /** Fast path for the usual header line: complete, at most {@link #SHORT_NUMBER} digits, no leading zero. Returns 0 for any other line. */
     private int shortHeader() {
         int at = start + 1;
         int last = Math.min(end - 2, start + SHORT_NUMBER + 1);

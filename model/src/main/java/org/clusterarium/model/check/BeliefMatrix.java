@@ -16,9 +16,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The opinion of each node about each other node: a row for each observer, a column for each subject, in the order of the topology. Beliefs about a subject are
- * the same if life, role, master, epoch and slots are; a belief deviates if it is not the one of most observers; of
- * two that are held by equally many, the milder one counts. Immutable.
+ * Each node's view of every other node: a row per observer, a column per subject, in the order of the topology. Immutable.
+ * Two beliefs about a subject are equal if liveness, role, master, epoch and slots are equal.
+ * A belief deviates if it differs from the most common one; in a tie the less severe one counts as the most common.
  */
 public final class BeliefMatrix {
     public static final BeliefMatrix EMPTY = new BeliefMatrix(List.of(), Map.of());
@@ -61,7 +61,7 @@ public final class BeliefMatrix {
         return new BeliefMatrix(List.copyOf(nodes.keySet()), views);
     }
 
-    /** Whether all who answered believe the same about all nodes; also if none answered. */
+    /** Whether all views agree about all nodes; true if there are no views. */
     public static boolean isAgreed(Map<NodeId, ClusterTopology> views) {
         @Nullable List<ClusterNode> first = null;
         @Nullable ClusterTopology before = null;
@@ -82,7 +82,7 @@ public final class BeliefMatrix {
         return true;
     }
 
-    /** By id, as a node that does not know its own address stands at another place of the list. */
+    /** Whether two node lists agree. Falls back to matching by id, because a node that does not know its own address sorts differently. */
     private static boolean isSame(List<ClusterNode> one, List<ClusterNode> other) {
         if (one.size() != other.size()) {
             return false;
@@ -164,12 +164,12 @@ public final class BeliefMatrix {
         return observer * nodes.size() + subject;
     }
 
-    /** Observers and subjects alike. */
+    /** The nodes in the order of both rows and columns. */
     public List<NodeId> nodes() {
         return nodes;
     }
 
-    /** Number of nodes; rows and columns are from 0 to below it. */
+    /** The number of nodes, which is the number of rows and of columns. */
     public int size() {
         return nodes.size();
     }
@@ -178,7 +178,7 @@ public final class BeliefMatrix {
         return BELIEFS[beliefs[index(observer, subject)]];
     }
 
-    /** Whether the observer believes otherwise about the subject than most do. */
+    /** Whether the observer's view of the subject differs from the most common one. */
     public boolean isDeviating(int observer, int subject) {
         return deviating.get(index(observer, subject));
     }
@@ -198,7 +198,7 @@ public final class BeliefMatrix {
         return Optional.ofNullable(common.get(subject));
     }
 
-    /** How many observers hold this of the subject. */
+    /** How many observers have this belief about the subject. */
     public int count(int subject, Belief belief) {
         int count = 0;
         for (int observer = 0; observer < nodes.size(); observer++) {
@@ -207,12 +207,12 @@ public final class BeliefMatrix {
         return count;
     }
 
-    /** Columns about which not all who answered believe the same, ascending. */
+    /** The indexes of the subjects on which the observers disagree, ascending. */
     public List<Integer> disputed() {
         return disputed.stream().boxed().toList();
     }
 
-    /** Whether not all who answered believe the same about the subject. */
+    /** Whether the observers that replied disagree about the subject. */
     public boolean isDisputed(int subject) {
         return disputed.get(subject);
     }
@@ -222,9 +222,9 @@ public final class BeliefMatrix {
         return views.size();
     }
 
-    /** What one node holds of another's life. */
+    /** The liveness of a node according to one observer. */
     public enum Belief {
-        /** Alive, as far as it knows. */
+        /** Alive, as far as the observer knows. */
         ALIVE,
         /** Suspected: PFAIL, no answer for longer than the node timeout. */
         SUSPECTED,
@@ -234,12 +234,12 @@ public final class BeliefMatrix {
         HANDSHAKE,
         /** Known without an address. */
         NO_ADDRESS,
-        /** It knows no such node. */
+        /** The observer does not know the node. */
         UNKNOWN,
-        /** Unknown, because it did not answer. */
+        /** No information, because the observer did not reply. */
         UNASKED;
 
-        /** What a line of CLUSTER NODES says of the life of the node. */
+        /** The liveness that a line of CLUSTER NODES reports. */
         public static Belief of(ClusterNode described) {
             if (described.has(NodeFlag.FAIL)) {
                 return FAILED;

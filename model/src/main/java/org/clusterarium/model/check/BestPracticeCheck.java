@@ -10,14 +10,14 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** What works, but is seldom meant so on servers that matter: advice for their operators, not for labs. */
+/** Finds setups that work but are unwise in production: uneven slots, no persistence, no memory limit. Not meant for labs. */
 public final class BestPracticeCheck {
-    /** From this many times an equal share on, a master has too many slots. */
+    /** A master has too many slots if it owns more than this multiple of an equal share. */
     private static final double UNEVEN = 1.1;
 
     private BestPracticeCheck() {}
 
-    /** Notes about settings and shares; empty where the configuration was not asked. */
+    /** Returns advice on settings and slot distribution. Settings are checked only for nodes whose configuration was read. */
     public static List<Finding> check(ClusterObservation observation) {
         ClusterTopology merged = MergedView.of(observation.views());
         List<Finding> findings = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class BestPracticeCheck {
                     .ifPresent(master -> findings.add(new PlacementFinding.SlotsUneven(
                             master.id(), master.slots().size(), share)));
         }
-        // where Sentinels watch, they are told of it by a check of their own
+        // Sentinel deployments have their own check for this
         List<NodeId> forgetful = having(observation, ConfigurationCheck::keepsNothing);
         if (merged.has(Capability.BUS) && !forgetful.isEmpty()) {
             findings.add(new ConfigurationFinding.NothingSaved(forgetful));

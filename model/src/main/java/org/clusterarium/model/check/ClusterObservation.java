@@ -14,13 +14,13 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * All that was learned by asking the nodes of a cluster once. Only the views are needed; what is absent elsewhere is not checked.
+ * The results of polling the nodes of a cluster once: the input of the health checks. Only the views are required; missing data is not checked.
  *
  * @param views each reachable node's own CLUSTER NODES; at least one
- * @param hosts what dies together, by node; a node that is absent stands for the host of its announced address
+ * @param hosts the failure domain of each node; the default is the host of its announced address
  * @param facts from INFO
  * @param currentEpochs {@code cluster_current_epoch} of CLUSTER INFO
- * @param configuration answers of CONFIG GET, by node and parameter; never secrets
+ * @param configuration replies to CONFIG GET, by node and parameter; never secrets
  */
 public record ClusterObservation(
         List<NodeView> views,
@@ -105,7 +105,7 @@ public record ClusterObservation(
         return servers;
     }
 
-    /** What dies together with the node. */
+    /** The failure domain of a node: nodes with the same value fail together. */
     public String hostOf(ClusterNode node) {
         return hosts.getOrDefault(node.id(), node.address().host());
     }
@@ -115,7 +115,7 @@ public record ClusterObservation(
         return facts.getOrDefault(node, ServerState.UNKNOWN);
     }
 
-    /** Its answers to CONFIG GET; empty if it gave none. */
+    /** A node's replies to CONFIG GET; empty if it gave none. */
     public Map<String, String> settingsOf(NodeId node) {
         return configuration.getOrDefault(node, Map.of());
     }

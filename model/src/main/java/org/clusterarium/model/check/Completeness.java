@@ -19,7 +19,7 @@ public final class Completeness {
                 && snapshot.topology().nodes().stream().allMatch(node -> isWell(node, snapshot));
     }
 
-    /** Whether nothing is missing but killed nodes, on which no slot depends any more. */
+    /** Whether the deployment is complete except for killed nodes that no longer serve any slot. */
     public static boolean isSettled(DeploymentSnapshot snapshot) {
         return snapshot.health().ok()
                 && isServed(snapshot)
@@ -40,7 +40,7 @@ public final class Completeness {
             return snapshot.health().coveredSlots().size() == HashSlot.COUNT;
         }
         List<String> names = snapshot.sentinels().masterNames();
-        // an old master that comes back calls itself one until the Sentinels lead it
+        // a returning old master reports the master role until the Sentinels reconfigure it
         return snapshot.topology().masters().size() == Math.max(1, names.size()) && isAgreed(snapshot);
     }
 

@@ -11,12 +11,12 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Parameters in which the nodes of one cluster should agree and do not, or whose value is a risk. */
+/** Finds parameters that should be equal on all nodes but differ, and parameter values that are a risk. */
 public final class ConfigurationCheck {
-    /** How many databases a node has in cluster mode; servers that do not know it have one. */
+    /** The parameter for the number of databases in cluster mode. Servers without it have one database. */
     public static final String DATABASES = "cluster-databases";
 
-    /** The parameter for the number of databases outside a cluster; a member has it too, and does not heed it. */
+    /** The parameter for the number of databases outside a cluster. Cluster nodes have it too, but ignore it. */
     private static final String OUTSIDE_CLUSTERS = "databases";
 
     /** What to ask for with CONFIG GET; nothing here is a secret. */
@@ -42,16 +42,16 @@ public final class ConfigurationCheck {
             "maxmemory",
             "maxmemory-policy");
 
-    /** No parameter, but what servers say of themselves: nodes should agree in it too. */
+    /** A pseudo-parameter for the server version, which should also be equal on all nodes. */
     private static final String VERSION = "version";
 
-    /** What changes only when a server starts. */
+    /** Parameters that change only with a restart. */
     private static final Set<String> AT_START = Set.of(DATABASES, OUTSIDE_CLUSTERS, "io-threads", VERSION);
 
     /** Which replica Sentinels promote first; nodes may differ in it, and in {@link #SAVE}. */
     public static final String PRIORITY = "replica-priority";
 
-    /** Among the settings of a node: the names from ACL USERS, with spaces between them. Absent if the node did not tell them. */
+    /** The settings key for the user names from ACL USERS, separated by spaces. Absent if the node did not report them. */
     public static final String USERS = "acl-users";
 
     static final String SAVE = "save";
@@ -59,7 +59,7 @@ public final class ConfigurationCheck {
     /** Whether clients of a cluster are sent to addresses or to host names. */
     static final String ENDPOINT = "cluster-preferred-endpoint-type";
 
-    /** How much of a server's answers may wait for a client or a replica before it hangs up. */
+    /** The parameter that limits the output buffered for a client or replica before the server disconnects it. */
     public static final String OUTPUT_LIMIT = "client-output-buffer-limit";
 
     private static final String ANNOUNCED_HOST = "replica-announce-ip";
@@ -70,7 +70,7 @@ public final class ConfigurationCheck {
 
     private ConfigurationCheck() {}
 
-    /** Everything that a close look asks for. */
+    /** All parameters that a detailed poll requests with CONFIG GET. */
     public static List<String> asked() {
         return Stream.concat(
                         PARAMETERS.stream(),
@@ -87,7 +87,7 @@ public final class ConfigurationCheck {
                 .toList();
     }
 
-    /** Whether a server with these settings keeps nothing when it ends; false if it did not tell them. */
+    /** Whether these settings disable both RDB and AOF; false if they are unknown. */
     static boolean keepsNothing(Map<String, String> settings) {
         return "".equals(settings.get(SAVE)) && "no".equals(settings.get("appendonly"));
     }
@@ -99,7 +99,7 @@ public final class ConfigurationCheck {
                 && (port.equals("0") || port.equals(Integer.toString(address.port())));
     }
 
-    /** Whether CONFIG SET does not help where nodes differ in it. */
+    /** Whether changing the parameter needs a restart instead of CONFIG SET. */
     public static boolean needsRestart(String parameter) {
         return AT_START.contains(parameter);
     }
@@ -124,7 +124,7 @@ public final class ConfigurationCheck {
         for (String parameter : PARAMETERS) {
             Map<String, List<NodeId>> byValue = new TreeMap<>();
             configuration.forEach((node, values) -> {
-                // servers that do not know how many databases a member has have one
+                // servers without cluster-databases have one database
                 String value = isCluster && parameter.equals(DATABASES) && !values.isEmpty()
                         ? values.getOrDefault(parameter, "1")
                         : values.get(parameter);

@@ -9,10 +9,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 
-/**
- * When the nodes of one timeline were of one mind, at every moment. Reads each snapshot once and remembers changes only; unchanged views
- * are not compared again. Not thread-safe.
- */
+/** Tracks over a timeline when the views of all nodes agreed. Reads each snapshot once, stores only changes, and skips unchanged views. Not thread-safe. */
 public final class ConvergenceHistory {
     private final Timeline timeline;
     /** When agreement began (true) or ended (false). */
@@ -27,7 +24,7 @@ public final class ConvergenceHistory {
         this.timeline = timeline;
     }
 
-    /** Empty before the first snapshot with views. */
+    /** The state of agreement at a time; empty before the first snapshot with views. */
     public Optional<Convergence> at(long timeMicros) {
         readOn();
         Map.Entry<Long, Boolean> change = changes.floorEntry(timeMicros);
@@ -71,11 +68,11 @@ public final class ConvergenceHistory {
     }
 
     /**
-     * Whether the nodes are of one mind at a moment, as seen by polling them.
+     * Whether the polled views of the nodes agree at a moment.
      *
-     * @param isAgreed whether all who answered believe the same about all nodes
-     * @param sinceMicros since when that is so, by the clock of the deployment
-     * @param lastMicros how long the latest disagreement that has ended took, in microseconds; empty if there was none
+     * @param isAgreed whether all nodes that replied agree about all nodes
+     * @param sinceMicros when this state began, by the clock of the deployment
+     * @param lastMicros duration of the last finished disagreement, in microseconds; empty if there was none
      */
     public record Convergence(boolean isAgreed, long sinceMicros, OptionalLong lastMicros) {}
 }

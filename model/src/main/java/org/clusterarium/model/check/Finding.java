@@ -6,7 +6,7 @@ import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Something about a cluster that is not as it should be; the components of each are its evidence. */
+/** A problem that a health check found in a deployment. The components of each record are its evidence. */
 public sealed interface Finding
         permits SlotFinding,
                 MembershipFinding,
@@ -15,7 +15,7 @@ public sealed interface Finding
                 ServiceFinding,
                 ConfigurationFinding,
                 SentinelFinding {
-    /** The state of a deployment in which nothing worse was found. */
+    /** The health state of the deployment if this is its worst finding. */
     default HealthState state() {
         return judgement().state();
     }
@@ -33,7 +33,7 @@ public sealed interface Finding
         return judgement().area();
     }
 
-    /** What a plan against it would be. */
+    /** The kind of action that fixes this finding. */
     default Remedy remedy() {
         return judgement().remedy();
     }
@@ -43,7 +43,7 @@ public sealed interface Finding
         return area() == Area.SLOTS || area() == Area.VIEWS;
     }
 
-    /** A server whose silence this finding explains, outside a cluster. */
+    /** The server that this finding reports as down, if any; used outside a cluster. */
     default Optional<NodeId> down() {
         return Optional.empty();
     }
@@ -71,7 +71,7 @@ public sealed interface Finding
     enum Remedy {
         /** FixPlanner. */
         FIX,
-        /** FixPlanner, if a person has decided what it may give up. */
+        /** FixPlanner, after the user has decided what may be given up. */
         DECIDE,
         /** FailoverPlanner: promote a replica, here or elsewhere. */
         FAIL_OVER,
@@ -83,7 +83,7 @@ public sealed interface Finding
         CONFIGURE,
         /** A person must look at the node or the network. */
         REPAIR,
-        /** It passes by itself; worth a look only if it stays. */
+        /** It resolves itself; investigate only if it persists. */
         WAIT
     }
 }

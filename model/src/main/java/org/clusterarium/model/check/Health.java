@@ -22,11 +22,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
     }
 
     /**
-     * What the findings mean under the given circumstances.
+     * The circumstances that affect how findings are judged.
      *
-     * @param isUnsure whether a server that matters did not answer, for a reason that no finding tells
+     * @param isUnsure whether a relevant server did not reply and no finding explains why
      * @param acceptedKinds names of kinds of findings ({@link WireNames}) whose risk the user has accepted; an outage cannot be accepted
-     * @param inMaintenance whether a user announced work, or an operation of this program is under way
+     * @param inMaintenance whether a user announced maintenance, or an operation of this program is running
      */
     public record Circumstances(boolean isUnsure, Set<String> acceptedKinds, boolean inMaintenance) {
         public static final Circumstances DEFAULT = new Circumstances(false, Set.of(), false);
@@ -35,7 +35,7 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
             acceptedKinds = Set.copyOf(acceptedKinds);
         }
 
-        /** What the user has decided, at a time of the deployment's clock. */
+        /** The circumstances from the user's accepted risks and announced maintenance, at a time of the deployment's clock. */
         public static Circumstances of(Allowance allowance, long nowMicros, boolean isUnsure) {
             return new Circumstances(isUnsure, allowance.risks().keySet(), allowance.hasWorkAt(nowMicros));
         }
@@ -66,11 +66,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
                 sorted.stream().filter(circumstances::accepts).toList());
     }
 
-    /** What a deployment can do for its clients, the worst first. */
+    /** The overall health of a deployment, the worst first. */
     public enum HealthState {
         /** Servers refuse reads or writes of some keys, or of all, or lose writes that they acknowledge. */
         OUTAGE,
-        /** Servers that matter do not answer here. */
+        /** Relevant servers do not reply to this program. */
         UNKNOWN,
         /** Clients can read and write all keys, but one more failure, or a few hours, would end that or lose data. */
         AT_RISK,

@@ -15,19 +15,19 @@ import org.clusterarium.model.topology.SentinelReports;
 
 /**
  * Runs all checks of a cluster, of a master with replicas, or of masters that Sentinels watch. They find what {@code redis-cli --cluster check} finds
- * ({@code redis-cli.c}, clusterManagerCheckCluster), and where a deployment is ill or would not survive the loss of one host.
+ * ({@code redis-cli.c}, clusterManagerCheckCluster), and where a deployment is unhealthy or would not survive the loss of one host.
  *
  * <p>A new check is a record in {@link Finding}, and code in the class of its subject: slots, membership, writes, placement, replication, configuration or
- * Sentinels. {@code docs/architecture.md} lists where its sentences go.
+ * Sentinels. {@code docs/architecture.md} lists where its texts go.
  */
 public final class HealthCheck {
     private HealthCheck() {}
 
     /**
-     * In a fixed order; {@link Health} sorts and judges them.
+     * Runs all checks of servers and Sentinels and returns the findings in a fixed order; {@link Health} sorts and judges them.
      *
-     * @param servers what the servers say; empty if none answers
-     * @param sentinels of the servers; empty if there are none
+     * @param servers the observation of the servers; empty if none replies
+     * @param sentinels the reports of their Sentinels; empty if there are none
      */
     public static List<Finding> check(Optional<ClusterObservation> servers, SentinelReports sentinels) {
         List<Finding> findings = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class HealthCheck {
         }
         List<Finding> ofSentinels = SentinelCheck.check(sentinels, servers);
         if (ofSentinels.stream().anyMatch(SentinelFinding.MasterDown.class::isInstance)) {
-            // it says what the Sentinels will do about it
+            // MasterDown replaces NoMaster, because it also says what the Sentinels will do
             findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
         }
         findings.addAll(ofSentinels);
@@ -49,7 +49,7 @@ public final class HealthCheck {
                         .toList();
     }
 
-    /** The list of all checks of servers. */
+    /** Runs all checks of the servers, without those of Sentinels. */
     public static List<Finding> check(ClusterObservation observation) {
         ClusterTopology merged = MergedView.of(observation.views());
         List<Finding> findings = new ArrayList<>();
@@ -97,7 +97,7 @@ public final class HealthCheck {
     }
 
     private static List<Finding> checkState(ClusterObservation observation, ClusterTopology merged) {
-        // a master without slots refuses no client: one that has just joined says fail for some seconds
+        // a master without slots refuses no client; one that has just joined reports fail for some seconds
         Set<NodeId> idle = merged.assignedSlots().isEmpty()
                 ? Set.of()
                 : merged.masters().stream()
@@ -112,7 +112,10 @@ public final class HealthCheck {
         return down.isEmpty() ? List.of() : List.of(new SlotFinding.ClusterDown(down));
     }
 
-    /** A server that cannot save answers even a PING with MISCONF, and one that has paused its clients does not let Sentinels publish. Sentinels with one id miscount each other. */
+    /**
+     * Whether a finding is only a consequence of another one. A server that cannot save replies MISCONF even to PING.
+     * A server that has paused its clients blocks the Sentinels' PUBLISH. Sentinels with the same id miscount each other.
+     */
     static boolean isExplained(Finding finding, List<Finding> all) {
         return switch (finding) {
             case SentinelFinding.Refuses f ->
@@ -128,8 +131,8 @@ public final class HealthCheck {
     }
 
     /**
-     * Sentinels are looked for at the time of the first close look, which also tells the settings. A master that hides its settings hides its Sentinels, too.
-     * Or it belongs to a service that promotes replicas itself.
+     * Finds masters with replicas but no Sentinels. Skips masters without known settings, because the first detailed poll finds both settings and Sentinels.
+     * A master that hides its settings also hides its Sentinels, or belongs to a service that promotes replicas itself.
      */
     private static List<Finding> unwatched(ClusterObservation servers) {
         if (MergedView.shape(servers.views()).has(Capability.BUS)) {

@@ -8,13 +8,13 @@ import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.Capability;
 
-/** What a kind of finding is about, what it means for clients, and what helps; every kind has one. */
+/** Declares the area, health state and remedy of a kind of finding. Every kind has this annotation. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Judgement {
     Area area();
 
-    /** The state of a deployment in which nothing worse was found. A kind whose state depends on its evidence overrides {@link Finding#state}. */
+    /** The health state of the deployment if this is its worst finding. A kind whose state depends on its evidence overrides {@link Finding#state}. */
     HealthState state();
 
     Finding.Remedy remedy();
@@ -38,7 +38,7 @@ public @interface Judgement {
             this.needs = Set.of(needs);
         }
 
-        /** Capabilities of a deployment without which there is nothing to look at. */
+        /** The capabilities that a deployment needs for this area to apply. */
         public Set<Capability> needs() {
             return needs;
         }

@@ -9,24 +9,23 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 
 /**
- * A question about a deployment that a class asks in every experiment, and its answer at a moment.
+ * A status light shown in lesson experiments: a yes/no question about a deployment and its answer at one moment.
  *
- * @param figure what is missing: slots without a master that answers, slots of several masters, masters that take writes though there should be fewer, writes
- *     that were lost; otherwise 0
+ * @param figure the number behind a NO: unserved slots, slots with several masters, masters that accept writes, or lost writes; otherwise 0
  */
 public record Light(Question question, Answer answer, long figure) {
     public enum Question {
         /** Whether every slot is served, or every group of servers has a master. */
         SERVED,
-        /** Whether no two nodes hold themselves for the master of the same slots. */
+        /** Whether no two nodes consider themselves master of the same slots. */
         ONE_MASTER,
-        /** Whether no server but those that the Sentinels watch as masters takes writes; outside a cluster. */
+        /** Whether only the masters that the Sentinels name accept writes; used outside a cluster. */
         SOLE_MASTER,
-        /** Whether all nodes that answer believe the same. */
+        /** Whether the views of all nodes that reply agree. */
         AGREED,
-        /** Whether every acknowledged write is still there; found out after an outage, and not asked before the first one. */
+        /** Whether every acknowledged write still exists. Checked after an outage, and not shown before the first one. */
         WRITES_KEPT,
-        /** Whether writes are taken now. */
+        /** Whether writes are accepted now. */
         TAKES_WRITES
     }
 
@@ -62,9 +61,9 @@ public record Light(Question question, Answer answer, long figure) {
         return lights;
     }
 
-    /** How many acknowledged writes are gone. Empty until the client has looked for them in a deployment that is whole again. */
+    /** How many acknowledged writes were lost. Empty until the deployment has recovered and the probe client has checked them. */
     public static OptionalLong lostWrites(DeploymentSnapshot snapshot) {
-        // the other answers take long for many nodes
+        // return early: computing the other lights is slow with many nodes
         if (snapshot.probe().lost().isEmpty() || snapshot.probe().isDown()) {
             return OptionalLong.empty();
         }
@@ -88,8 +87,7 @@ public record Light(Question question, Answer answer, long figure) {
 
     private static void addWrites(DeploymentSnapshot snapshot, List<Light> lights) {
         ProbeReport probe = snapshot.probe();
-        // what an earlier check found says nothing while slots are away again, or while a master that was replaced
-        // still takes writes
+        // an earlier check is not valid while slots are unserved again, or while a replaced master still accepts writes
         boolean isWhole = !probe.isDown()
                 && Completeness.isServed(snapshot)
                 && lights.stream().allMatch(light -> light.answer() == Answer.YES);

@@ -21,13 +21,13 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What would happen if nodes died now, all at the same moment, by the rules of {@code cluster.c}: masters with slots vote, also those that are
- * dead count for the majority (clusterSendFailoverAuthIfNeeded, clusterUpdateState); of the replicas of a dead master the one with the
- * largest replication offset asks first (clusterGetSlaveRank), one that is told never to fail over does not ask at all.
+ * Predicts what happens if a set of nodes fails at once, by the rules of {@code cluster.c}.
+ * Masters with slots vote, and dead ones still count towards the required majority (clusterSendFailoverAuthIfNeeded, clusterUpdateState).
+ * The replica with the largest offset requests votes first (clusterGetSlaveRank); one with the nofailover flag never does.
  *
- * @param votes masters with slots; those that live can vote
- * @param shards what becomes of every shard that loses its master, in the order of its lowest slot
- * @param unprotected masters with slots that live on, or would be promoted, and have no living replica then
+ * @param votes the masters with slots; the surviving ones can vote
+ * @param shards the outcome for every shard that loses its master, ordered by lowest slot
+ * @param unprotected surviving or promoted masters with slots that have no live replica afterwards
  */
 public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, List<NodeId> unprotected) {
     public LossForecast {
@@ -37,10 +37,10 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
     }
 
     /**
-     * A shard that loses its master.
+     * The outcome for a shard that loses its master.
      *
-     * @param candidates living replicas that may be promoted, the most likely first; empty if the slots are gone
-     * @param lagBytes by how much the most likely one is behind its master: what would be lost; empty if unknown
+     * @param candidates live replicas that may be promoted, the most likely first; empty if the slots stay unserved
+     * @param lagBytes how far the most likely candidate is behind its master, which is the data that would be lost; empty if unknown
      */
     public record Fate(NodeId master, SlotSet slots, List<NodeId> candidates, OptionalLong lagBytes) {
         public Fate {
@@ -50,7 +50,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
 
     /**
      * @param facts replication offsets, where known
-     * @param dying nodes; those already held for dead (FAIL, PFAIL) die with them
+     * @param dying the nodes that fail; nodes already flagged FAIL or PFAIL are added
      */
     public static LossForecast of(ClusterTopology topology, Map<NodeId, ServerState> facts, Collection<NodeId> dying) {
         Set<NodeId> lost = new TreeSet<>(dying);
@@ -85,7 +85,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
         return node.withFlags(flags);
     }
 
-    /** Nodes that have ended, or that neither we nor others reach. One that only does not answer here may be well. */
+    /** Unreachable nodes that were killed or paused, or that other nodes cannot reach either. A node that only we cannot reach may be healthy. */
     static Set<NodeId> dead(DeploymentSnapshot shown) {
         Set<NodeId> dead = new TreeSet<>();
         for (ClusterNode node : shown.topology().nodes()) {
@@ -117,7 +117,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
                 .toList();
     }
 
-    /** Cut off from a master that lives, a replica grows too old to be promoted. */
+    /** Whether a replica stays eligible for promotion. One that is cut off from a live master becomes too stale. */
     private static boolean keepsUp(ClusterTopology topology, Map<NodeId, ServerState> facts, ClusterNode replica) {
         return facts.getOrDefault(replica.id(), ServerState.UNKNOWN).masterLinkUp()
                 || replica.masterId()
@@ -166,7 +166,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
         return votes.hasMajority();
     }
 
-    /** Slots that take no commands until a replica of theirs was promoted: the node timeout and a second or two. */
+    /** Slots that are unavailable until a replica is promoted, which takes the node timeout plus one or two seconds. */
     public SlotSet interrupted() {
         return slots(true);
     }
@@ -184,7 +184,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
     }
 
     /**
-     * Whether the whole cluster refuses commands for good, not only those for slots that are gone.
+     * Whether the whole cluster refuses commands permanently, not only those for slots that are gone.
      *
      * @param requiresFullCoverage {@code cluster-require-full-coverage}
      */

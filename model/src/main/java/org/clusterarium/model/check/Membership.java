@@ -17,18 +17,18 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * The members of a cluster. Plans, steps, checks and the window share this one definition: a node is a member when every other member that
- * answers lists it with an address and not in handshake, and the bus links between them are up in both directions.
+ * Decides which nodes are full members of a cluster. Plans, steps, checks and the window share this definition. Immutable.
+ * A node is a member if every other replying member lists it with an address and not in handshake, and their bus links are up in both directions.
  *
- * <p>After CLUSTER FORGET a node refuses the forgotten one for {@link org.clusterarium.model.plan.PlanStep#FORGET_WINDOW_MILLIS 60 s}. It does not
- * tell, but it does not list the other during that time either. Immutable.
+ * <p>After CLUSTER FORGET a node bans the forgotten one for {@link org.clusterarium.model.plan.PlanStep#FORGET_WINDOW_MILLIS 60 s}.
+ * It does not report the ban; it just does not list that node.
  */
 public final class Membership {
     private final Set<NodeId> members = new TreeSet<>();
     private final Map<NodeId, List<Gap>> gaps = new TreeMap<>();
     private final Pairs pairs;
 
-    /** What is missing between two nodes, the gravest first. */
+    /** What is missing between two nodes, the most severe first. */
     public enum Lack {
         /** One does not list the other, or only in handshake: they have not met yet, or one refuses the other after CLUSTER FORGET. */
         UNLISTED,
@@ -39,9 +39,9 @@ public final class Membership {
     }
 
     /**
-     * Why a node is no member.
+     * A reason why a node is not a member.
      *
-     * @param with the members for which this is missing, in order of id; at least one
+     * @param with the members that are affected, in order of id; at least one
      */
     public record Gap(NodeId node, Lack lack, List<NodeId> with) {
         public Gap {
@@ -85,7 +85,7 @@ public final class Membership {
         return List.copyOf(members);
     }
 
-    /** Why the node is no member, the gravest reason first; empty for a member, and for an unknown node. */
+    /** Why the node is not a member, the most severe reason first; empty for a member and for an unknown node. */
     public List<Gap> gaps(NodeId node) {
         return gaps.getOrDefault(node, List.of());
     }
@@ -102,7 +102,7 @@ public final class Membership {
                 : Optional.of(Lack.UNLISTED);
     }
 
-    /** What is missing between any two nodes, and who is left if those are left out who lack the most. */
+    /** Records what is missing between each pair of nodes, and finds a fully connected subset of them. */
     private static final class Pairs {
         private final Map<NodeId, Map<NodeId, Lack>> lacks = new TreeMap<>();
         private final Map<NodeId, Integer> slots = new TreeMap<>();
@@ -155,7 +155,7 @@ public final class Membership {
             return lacks.getOrDefault(node, Map.of());
         }
 
-        /** The node that lacks the most is left out first; of two that lack each other only, the one with fewer slots. */
+        /** A fully connected subset, found by repeatedly dropping the node with the most gaps. In a tie, the node with fewer slots is dropped. */
         Set<NodeId> whole() {
             Set<NodeId> left = new TreeSet<>(lacks.keySet());
             Map<NodeId, Integer> missing = new TreeMap<>();
@@ -171,7 +171,7 @@ public final class Membership {
                 left.remove(worst);
                 lacks(worst).keySet().forEach(other -> missing.merge(other, -1, Integer::sum));
             }
-            // who was left out because of others that were left out later is whole with those who stay
+            // add back dropped nodes whose gaps were only with other dropped nodes
             for (NodeId node : lacks.keySet()) {
                 if (!left.contains(node) && lacks(node).keySet().stream().noneMatch(left::contains)) {
                     left.add(node);
@@ -194,7 +194,7 @@ public final class Membership {
                 && ownsForStrangers(other, one);
     }
 
-    /** An owner without an address meets no other node. */
+    /** The slots whose owners have an address. An owner without an address cannot meet other nodes. */
     private static SlotSet locatedSlots(ClusterTopology view) {
         return view.nodes().stream()
                 .filter(node -> !node.has(NodeFlag.NOADDR))

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Which nodes know each other, are dead, or cannot reach each other. */
+/** Checks cluster membership: failed or unknown nodes, pending handshakes, broken bus links and wrong addresses. */
 public final class MembershipCheck {
     private static final long MILLIS_PER_SECOND = 1_000;
 
@@ -62,7 +62,7 @@ public final class MembershipCheck {
         }
     }
 
-    /** Who sees each node so; the views are read once, because a cluster may have a thousand nodes. */
+    /** Maps each node to the observers that give it this flag. Reads the views only once, because a cluster may have a thousand nodes. */
     private Map<NodeId, List<NodeId>> seenWith(NodeFlag flag) {
         Map<NodeId, List<NodeId>> observersOf = new HashMap<>();
         for (NodeView view : views) {
@@ -125,10 +125,10 @@ public final class MembershipCheck {
     }
 
     /**
-     * Whether the observer looks in vain for a node where it was before: after containers were replaced, all may have new addresses.
+     * Whether the observer cannot reach a node because it lists an old address, as happens after containers are replaced.
      *
-     * @param listed as the observer lists it
-     * @param merged with the address that each node that answers has now
+     * @param listed the node as the observer lists it
+     * @param merged the topology with the current address of each node that replies
      */
     public static boolean isSoughtElsewhere(ClusterNode listed, NodeView view, ClusterTopology merged) {
         return !listed.isReached()
@@ -205,7 +205,7 @@ public final class MembershipCheck {
         }
     }
 
-    /** A node that was never met is without a port, too. */
+    /** Finds nodes that others list with a port but no host. A node that was never met has no port either and is skipped. */
     private void checkRedirects() {
         for (ClusterNode node : merged.nodes()) {
             List<NodeId> ignorant = views.stream()
@@ -224,11 +224,11 @@ public final class MembershipCheck {
         }
     }
 
-    /** Nodes of a cluster that send clients to one address. The bus has ports of its own, so that the nodes notice nothing. */
+    /** Finds cluster nodes that announce the same client address, or lack a required host name. The nodes do not notice, because the bus has its own ports. */
     static List<Finding> addresses(ClusterObservation observation, ClusterTopology merged) {
         Map<String, List<NodeId>> nodes = new TreeMap<>();
         for (ClusterNode node : merged.nodes()) {
-            // a failed one may have had the address before
+            // a failed node may be the previous user of the address
             boolean isLost = node.has(NodeFlag.HANDSHAKE) || node.has(NodeFlag.NOADDR) || node.has(NodeFlag.FAIL);
             String address = told(node, observation);
             if (!isLost && !address.isEmpty()) {
@@ -256,7 +256,7 @@ public final class MembershipCheck {
                 .anyMatch(settings -> "hostname".equals(settings.get(ConfigurationCheck.ENDPOINT)));
     }
 
-    /** What clients are told: its host name, if the nodes are set so. Empty if it has no address. */
+    /** The endpoint that clients are given for a node: by host name if configured so, otherwise by IP. Empty if it has no address. */
     private static String told(ClusterNode node, ClusterObservation observation) {
         String host = tellsNames(observation) && !node.hostname().isEmpty()
                 ? node.hostname()
@@ -266,8 +266,8 @@ public final class MembershipCheck {
     }
 
     /**
-     * Masters of a cluster that have just died: the others call one failed only after the node timeout, but its slots are refused from the first moment on.
-     * It is taken for dead if it does not answer here, and another node has lost it too: its replicas, or without replicas any node.
+     * Finds masters that have just died. They are flagged FAIL only after the node timeout, but their slots are unavailable at once.
+     * A master counts as dead if it does not reply to us and its replicas have lost it too; without replicas, if any node has.
      */
     static List<Finding> silentMasters(ClusterObservation observation, ClusterTopology merged) {
         Set<NodeId> answering =
@@ -304,7 +304,7 @@ public final class MembershipCheck {
         return findings;
     }
 
-    /** One node is enough: each connects again ten times per second, and calls the link connected while it tries. */
+    /** Whether any node reports its link to the master as down. One is enough: nodes reconnect ten times per second and report "connected" while they try. */
     private static boolean isDisconnected(NodeId master, ClusterObservation observation) {
         return observation.views().stream()
                 .flatMap(view -> view.topology().nodes().stream())
@@ -318,7 +318,10 @@ public final class MembershipCheck {
                 .orElse(0);
     }
 
-    /** Seen on redis 7.0 and Valkey 9.1 with node timeouts of 1, 5 and 15 s: 1.4 to 2.4, 7.3 to 8.6 and 19.6 to 22.9 s. */
+    /**
+     * The expected failover time in seconds: 1.5 node timeouts plus one second, rounded up; 0 if unknown.
+     * Measured on redis 7.0 and Valkey 9.1 with node timeouts of 1, 5 and 15 s: 1.4 to 2.4, 7.3 to 8.6 and 19.6 to 22.9 s.
+     */
     private static long usualSeconds(List<NodeId> replicas, ClusterObservation observation) {
         return replicas.stream()
                 .map(replica -> observation.settingsOf(replica))
@@ -329,7 +332,7 @@ public final class MembershipCheck {
                 .orElse(0);
     }
 
-    /** Whether a finding only repeats what is told of masters that have just died. */
+    /** Whether a finding is only a consequence of masters that have just died. */
     static boolean isExplained(Finding finding, Set<NodeId> silent) {
         return switch (finding) {
             case MembershipFinding.NotAsked f -> silent.contains(f.node());

@@ -43,7 +43,7 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
-    /** A member that could not be asked: its own view is missing, and what is said here about it is hearsay. */
+    /** A member that could not be polled. Its own view is missing, so all information about it comes from other nodes. */
     @Judgement(area = Area.MEMBERS, state = HealthState.UNKNOWN, remedy = Remedy.REPAIR)
     @WireName("NotAsked")
     record NotAsked(NodeId node) implements MembershipFinding {}
@@ -94,7 +94,7 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
-    /** These nodes are linked to the node, but cannot tell clients where it is: Valkey does not understand what Redis 8 tells of itself. */
+    /** These nodes are linked to the node, but cannot redirect clients to it: Valkey does not understand how Redis 8 announces itself. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("NoRedirects")
     record NoRedirects(NodeId node, List<NodeId> from) implements MembershipFinding {
@@ -103,7 +103,7 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
-    /** These nodes tell clients one address: those that look for the keys of one of them are sent to another, for ever. */
+    /** These nodes announce the same client address, so clients are redirected to the wrong node in an endless loop. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("AddressShared")
     record AddressShared(String address, List<NodeId> nodes) implements MembershipFinding {
@@ -112,7 +112,7 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
-    /** The node has no bus link to these, though they are not held for dead. */
+    /** The node has no bus link to these nodes, though it does not flag them as failing. */
     @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("LinkDown")
     record LinkDown(NodeId from, List<NodeId> to) implements MembershipFinding {
@@ -121,17 +121,17 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
-    /** Some answers of this node take so long, one in ten at least, and those of the others do not. */
+    /** At least one in ten replies of this node takes this long, unlike those of the other nodes. */
     @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SlowNode")
     record SlowNode(NodeId node, long millis) implements MembershipFinding {}
 
     /**
-     * A master with slots has fallen silent, and it is not agreed yet that it failed.
+     * A master with slots has stopped replying, but is not flagged FAIL yet.
      *
-     * @param replicas that can take over
-     * @param seconds for how long its replicas have had no link to it, as far as they tell
-     * @param withinSeconds how long a takeover usually takes from the death on; 0 if unknown
+     * @param replicas the replicas that can take over
+     * @param seconds how long its replicas report their link to it as down
+     * @param withinSeconds the usual time from the master's death to the end of the failover; 0 if unknown
      */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("MasterSilent")

@@ -14,9 +14,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 
 /**
- * One topology made of several views, as redis-cli makes it: what a node says of itself (role, slots, open slots) is believed, and
- * about nodes that were not asked what the first view says that knows them. A node is FAIL if one view says so that is not its own,
- * unless it was asked itself and most others see it alive. It has no address only if no node knows one.
+ * Merges the views of several nodes into one topology, as redis-cli does. Each polled node is trusted about its own role, slots and open slots.
+ * Other nodes are taken from the first view that lists them. A node has no address only if no view has one.
+ * A node is FAIL if any other view says so; for a node that replied itself, most other views must say so.
  */
 public final class MergedView {
     private MergedView() {}

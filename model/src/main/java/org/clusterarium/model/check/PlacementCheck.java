@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Whether the cluster would survive the loss of one host. */
 public final class PlacementCheck {
-    /** The fewest masters that survive the loss of one: of two masters that vote, one is no majority. */
+    /** The minimum number of masters that survives the loss of one: with two voters, one is no majority. */
     private static final int FEWEST = 3;
 
     private final ClusterTopology topology;
@@ -31,7 +31,7 @@ public final class PlacementCheck {
         this.facts = facts;
     }
 
-    /** Where all servers share one host, that is said once. */
+    /** Checks the placement. If all servers share one host, reports that once instead of for each master. */
     static List<Finding> check(ClusterTopology topology, ClusterObservation observation) {
         List<Finding> findings = check(topology, observation::hostOf, observation.facts());
         List<ClusterNode> voters = topology.masters().stream()
@@ -61,7 +61,7 @@ public final class PlacementCheck {
                 .toList();
     }
 
-    /** @param hostOf what dies together with the node */
+    /** @param hostOf gives the failure domain of a node */
     public static List<Finding> check(ClusterTopology topology, Function<ClusterNode, String> hostOf) {
         return check(topology, hostOf, Map.of());
     }
@@ -77,7 +77,7 @@ public final class PlacementCheck {
         return List.copyOf(check.findings);
     }
 
-    /** Without a bus a replica may follow another one, which passes on what it gets. */
+    /** Finds replicas without a valid master. Outside a cluster, a replica may follow another replica (chained replication). */
     private void checkMasters() {
         Map<NodeId, ClusterNode> nodes = topology.byId();
         for (ClusterNode node : topology.nodes()) {
@@ -111,7 +111,7 @@ public final class PlacementCheck {
         }
     }
 
-    /** Its flag says only what it was told to be: one whose link to a living master is down has old data, and one may be forbidden to take over. */
+    /** Whether a replica could be promoted: it has not failed, has an address, may fail over, and is not cut off from a live master. */
     private boolean canTakeOver(ClusterNode replica, ClusterNode master) {
         boolean isCutOff = master.isUsable()
                 && !facts.getOrDefault(replica.id(), ServerState.UNKNOWN).masterLinkUp();
@@ -149,7 +149,7 @@ public final class PlacementCheck {
     private List<ClusterNode> servingMasters() {
         return topology.masters().stream()
                 .filter(topology::isServing)
-                // without slots nothing is left that a dead master would serve when it comes back
+                // outside a cluster, a failed master has nothing to serve when it comes back
                 .filter(master -> topology.has(Capability.SLOTS) || !master.has(NodeFlag.FAIL))
                 // a master without an address has a finding of its own
                 .filter(master -> !master.has(NodeFlag.NOADDR))

@@ -15,7 +15,7 @@ public sealed interface PlacementFinding extends Finding {
     @WireName("ReplicaOfNoMaster")
     record ReplicaOfNoMaster(NodeId replica, NodeId master) implements PlacementFinding {}
 
-    /** A master with slots that has no replica, or only such that have failed or are cut off from it. */
+    /** A master with slots that has no replica, or whose replicas have all failed or are cut off from it. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.ADD_REPLICA)
     @WireName("MasterWithoutReplica")
     record MasterWithoutReplica(NodeId master) implements PlacementFinding {}
@@ -25,7 +25,7 @@ public sealed interface PlacementFinding extends Finding {
     @WireName("ReplicasOnHostOfMaster")
     record ReplicasOnHostOfMaster(NodeId master, String host) implements PlacementFinding {}
 
-    /** All servers are on one host. On a loopback address that is meant so: their clients fail with the host, too. */
+    /** All servers are on one host. On a loopback address this is no risk, because the clients would fail with the host too. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
     @WireName("OneHost")
     record OneHost(String host) implements PlacementFinding {

@@ -7,13 +7,11 @@ import org.clusterarium.model.check.Finding.Remedy;
 import org.clusterarium.model.parse.NodeInfo.CopyFigures;
 import org.clusterarium.model.topology.NodeId;
 
-/**
- * Compares two looks at one deployment. Only what was seen to get better may be left to itself; all else needs a person who does something.
- */
+/** Compares two surveys of a deployment. A finding may be left to resolve itself only if it has visibly improved; all others need an operator. */
 public final class Progress {
     private Progress() {}
 
-    /** Whether less of it is left than in an earlier look. */
+    /** Whether a finding that can resolve itself has become smaller since an earlier survey. */
     public static boolean isImproving(Finding finding, List<Finding> earlier) {
         OptionalLong left = left(finding);
         return finding.remedy() == Remedy.WAIT
@@ -25,10 +23,10 @@ public final class Progress {
     }
 
     /**
-     * The findings of a look, with what only two looks can tell: a replica that began to copy all data anew between them gets nowhere.
+     * Returns the findings, but reports a replica whose full sync restarted between the two surveys as stuck in a sync loop.
      *
-     * @param earlier the look before
-     * @param now the look that the findings are from
+     * @param earlier the previous survey
+     * @param now the survey that produced the findings
      */
     public static List<Finding> judge(List<Finding> findings, ClusterObservation earlier, ClusterObservation now) {
         return findings.stream()
@@ -45,7 +43,7 @@ public final class Progress {
         CopyFigures before = earlier.factsOf(master).copies();
         CopyFigures after = now.factsOf(master).copies();
         boolean copied = earlier.factsOf(replica).copying();
-        // the first copy of a new replica may just have begun
+        // the first full sync of a new replica may just have begun
         int usual = copied ? 0 : 1;
         return before.started() > 0 && after.started() - before.started() > usual
                 ? ReplicationFinding.CopyRepeats.of(replica, master, now)
@@ -73,7 +71,7 @@ public final class Progress {
         };
     }
 
-    /** How much is left until all is well, in any unit; empty for kinds of which that cannot be told. */
+    /** A measure that shrinks as the finding resolves, in any unit; empty for kinds without one. */
     private static OptionalLong left(Finding finding) {
         return switch (finding) {
             case ReplicationFinding.ReplicaCopies f -> OptionalLong.of(-f.receivedBytes());

@@ -6,20 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How much may wait at a master for one of its replicas before the master hangs up ({@code client-output-buffer-limit}). What clients write during a full
- * copy waits there.
+ * A master's {@code client-output-buffer-limit} for replicas, above which it disconnects one. Writes during a full sync accumulate in that buffer.
  *
- * @param bytes the smaller one of the two limits
- * @param text as the server has it, such as {@code slave 268435456 67108864 60}
+ * @param bytes the smaller of the hard and the soft limit
+ * @param text the setting as the server reports it, such as {@code slave 268435456 67108864 60}
  */
 public record ReplicaBuffer(long bytes, String text) {
-    /** What servers begin with for a minute; with less, the limit may be what ends a copy. */
+    /** The default soft limit, allowed for one minute. A smaller limit may be what aborts a full sync. */
     private static final long DEFAULT_BYTES = 64L << 20;
 
     private static final Pattern LIMITS =
             Pattern.compile("\\b(?:slave|replica) ([0-9]{1,18}) ([0-9]{1,18}) [0-9]{1,18}");
 
-    /** Empty if there is no limit, or the server does not tell. */
+    /** Parses the limit from a server's settings; empty if there is no limit or it is unknown. */
     public static Optional<ReplicaBuffer> of(Map<String, String> settings) {
         Matcher limits = LIMITS.matcher(settings.getOrDefault(ConfigurationCheck.OUTPUT_LIMIT, ""));
         if (!limits.find()) {

@@ -16,7 +16,7 @@ import org.clusterarium.model.deployment.SecretLabels;
  * <p>A login is written {@code user#password}, with a {@linkplain SecretLabels label} for the password. The user is empty without {@code masteruser}.
  */
 public final class ReplicaLogin {
-    /** All replies must come through one gateway, so that their labels can be compared. */
+    /** The commands to send to each server. All replies must come through one gateway, so that their password labels can be compared. */
     public static final List<NodeCommand> QUESTIONS = List.of(
             NodeCommand.of("CONFIG", "GET", "masterauth"),
             NodeCommand.of("CONFIG", "GET", "masteruser"),
@@ -31,9 +31,9 @@ public final class ReplicaLogin {
     private ReplicaLogin() {}
 
     /**
-     * What a server sends and accepts, as entries of its settings. What it does not tell is absent.
+     * The login that a server sends and the logins it accepts, as settings entries. Unknown values are absent.
      *
-     * @param replies to {@link #QUESTIONS}; fewer if the server fell silent
+     * @param replies to {@link #QUESTIONS}; fewer if the server stopped replying
      */
     public static Map<String, String> settings(List<NodeReply> replies) {
         if (replies.size() < QUESTIONS.size()) {
@@ -54,7 +54,7 @@ public final class ReplicaLogin {
             // before 6.0 there are no users, and no masteruser
             label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));
         } else {
-            // the rules are denied, and may have more passwords than requirepass
+            // ACL LIST was denied, and the users may have more passwords than requirepass
             label(replies.get(2)).filter(password -> !password.isEmpty()).ifPresent(any -> settings.put(ACCEPTED, ANY));
         }
         return settings;
@@ -68,7 +68,7 @@ public final class ReplicaLogin {
         return value(pair).filter(text -> text.isEmpty() || SecretLabels.isLabel(text));
     }
 
-    /** The default user without a password refuses AUTH with one argument. */
+    /** The logins that a line of ACL LIST accepts. A default user without a password refuses AUTH with one argument. */
     private static List<String> logins(List<String> rule) {
         if (!rule.contains("on") || rule.size() < 2) {
             return List.of();
@@ -84,7 +84,7 @@ public final class ReplicaLogin {
                 .toList();
     }
 
-    /** False if one of them has not told enough. Both maps contain the entries of {@link #settings}. */
+    /** Whether the master would refuse the replica's login; false if unknown. Both maps contain the entries of {@link #settings}. */
     public static boolean isRefused(Map<String, String> replica, Map<String, String> master) {
         String login = replica.get(SENT);
         String accepted = master.get(ACCEPTED);

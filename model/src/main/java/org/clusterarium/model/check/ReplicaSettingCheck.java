@@ -56,7 +56,10 @@ public final class ReplicaSettingCheck {
         }
     }
 
-    /** A cache lives at its limit, so there only a backlog counts that takes nearly all of it. A node that refuses writes has a finding already. */
+    /**
+     * Reports a backlog that would fill {@code maxmemory}. A cache always runs at its limit, so there the backlog must take nearly all of it.
+     * Skips a node that already refuses writes, which has its own finding.
+     */
     private void checkBacklog(NodeId node) {
         ServerState facts = observation.factsOf(node);
         long limit = facts.maxMemoryBytes();
@@ -92,7 +95,7 @@ public final class ReplicaSettingCheck {
         }
     }
 
-    /** 0 if the node has not told. */
+    /** The value of a size setting in bytes; 0 if unknown. */
     private long bytes(NodeId node, String option) {
         return ConfigValue.bytes(observation.settingsOf(node).getOrDefault(option, ""))
                 .orElse(0);

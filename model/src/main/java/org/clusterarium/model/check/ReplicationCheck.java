@@ -73,7 +73,10 @@ public final class ReplicationCheck {
         return findings;
     }
 
-    /** A master that has begun more copies than its replicas need, and has little room for what clients write meanwhile, will most likely begin again. */
+    /**
+     * The finding for a replica whose link is down. Assumes a sync loop if the master has started too many full syncs and its replica buffer is small or has
+     * overflowed.
+     */
     private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
         ServerState masters = observation.factsOf(master);
         ReplicationFinding.CopyRepeats repeats = ReplicationFinding.CopyRepeats.of(replica, master, observation);
@@ -87,10 +90,7 @@ public final class ReplicationCheck {
                 : new ReplicationFinding.ReplicaLinkDown(replica, master);
     }
 
-    /**
-     * Whether the master has a replica whose link is not up yet. One that it does not let in, for want of a password, says now and then that it
-     * copies.
-     */
+    /** Whether the master lists a replica whose link is not up yet. A replica that fails to authenticate sometimes reports a sync too, but is not listed. */
     private static boolean isServed(NodeId master, Map<NodeId, ServerState> facts, ClusterTopology merged) {
         long linked = merged.replicasOf(master).stream()
                 .flatMap(replica -> Stream.ofNullable(facts.get(replica.id())))
@@ -100,7 +100,7 @@ public final class ReplicationCheck {
         return masters == null || masters.replicas().size() > linked;
     }
 
-    /** Masters that were one with its replica before: a successor remembers whose data it goes on with. */
+    /** The masters that share a replication id with another master, and so were once a master and its replica. */
     static List<NodeId> split(List<NodeId> masters, Map<NodeId, ServerState> facts) {
         return masters.stream()
                 .filter(one -> masters.stream()
@@ -114,8 +114,8 @@ public final class ReplicationCheck {
     }
 
     /**
-     * Servers that copy members and are none. Where replicas appear at other addresses than those they announce, members cannot be told from others: nothing is
-     * said unless the numbers fit.
+     * Finds servers that replicate from a member but are not members. Reports them only if the replica counts add up,\nbecause members that connect from another
+     * address than they announce would look like outsiders.
      */
     static List<Finding> outsiders(Map<NodeId, ServerState> facts, ClusterTopology merged) {
         List<Finding> findings = new ArrayList<>();
@@ -156,7 +156,7 @@ public final class ReplicationCheck {
         return findings;
     }
 
-    /** A replica goes on copying any server that answers at the old address of its master. */
+    /** Whether a replica has lost its keys by syncing from another server that now answers at its master's old address. */
     public static boolean isEmptied(NodeId replica, ClusterNode master, ClusterObservation observation) {
         ServerState facts = observation.facts().get(replica);
         return master.has(NodeFlag.NOADDR)
@@ -173,14 +173,14 @@ public final class ReplicationCheck {
                 .mapToLong(ClusterNode::configEpoch);
     }
 
-    /** Then its death is what is to be told; no replica has a link to it. */
+    /** Whether the master is flagged FAIL or PFAIL. Then its failure is reported instead of the broken links of its replicas. */
     private static boolean isLost(NodeId master, ClusterTopology merged) {
         return merged.node(master)
                 .filter(one -> one.has(NodeFlag.FAIL) || one.has(NodeFlag.PFAIL))
                 .isPresent();
     }
 
-    /** A replica understands a master of its own version; then it is the server that has counted too much. */
+    /** Whether the error count comes from a known server defect. A replica understands all commands of a master with the same version. */
     private static boolean isOfItsOwnFile(ServerState own, @Nullable ServerState masters) {
         return masters != null
                 && masters.version().equals(own.version())

@@ -27,10 +27,10 @@ public sealed interface ReplicationFinding extends Finding {
     record ReplicaLinkDown(NodeId replica, NodeId master) implements ReplicationFinding {}
 
     /**
-     * The replica is receiving a full copy of its master, as each does that is new or was away for long.
+     * The replica is in a full sync, as is normal when it is new or was disconnected for long.
      *
-     * @param copies that the master has begun since its start
-     * @param receivedBytes of this one
+     * @param copies the full syncs that the master has started since its start
+     * @param receivedBytes the bytes received in this sync
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
     @WireName("ReplicaCopies")
@@ -56,17 +56,17 @@ public sealed interface ReplicationFinding extends Finding {
     record OutsiderCopies(NodeId master, NodeAddress outsider) implements ReplicationFinding {}
 
     /**
-     * The replica begins again and again to copy all data of its master.
+     * The replica is stuck in a loop of full syncs.
      *
-     * @param copies that the master has begun since its start
-     * @param overflows connections that the master closed, because their output buffer was full; only newer servers count them
-     * @param bufferBytes most that may wait there for the replica, if that is the cause; otherwise 0
+     * @param copies the full syncs that the master has started since its start
+     * @param overflows connections that the master closed because their output buffer was full; only newer servers count them
+     * @param bufferBytes the output buffer limit for replicas, if that is the cause; otherwise 0
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("CopyRepeats")
     record CopyRepeats(NodeId replica, NodeId master, long copies, long overflows, long bufferBytes)
             implements ReplicationFinding {
-        /** By what is known of the master. */
+        /** Creates the finding from the master's sync counters and buffer limit. */
         static CopyRepeats of(NodeId replica, NodeId master, ClusterObservation observation) {
             CopyFigures served = observation.factsOf(master).copies();
             long bytes = ReplicaBuffer.of(observation.settingsOf(master))
@@ -93,7 +93,7 @@ public sealed interface ReplicationFinding extends Finding {
     record ReplicaTooSmall(NodeId replica, NodeId master, long maxMemoryBytes, long usedBytes)
             implements ReplicationFinding {}
 
-    /** The replica cannot read a full copy of its master, which has a newer version: it follows only as long as its link does not break for long. */
+    /** The replica is too old to load the RDB of its master. It can follow only until it needs a full sync. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("ReplicaTooOld")
     record ReplicaTooOld(NodeId replica, String version, NodeId master, String versionOfMaster)
@@ -153,7 +153,7 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("BacklogFillsMemory")
     record BacklogFillsMemory(NodeId node, long backlogBytes, long maxMemoryBytes) implements ReplicationFinding {}
 
-    /** Outside a cluster: the master has replicas, and there are no Sentinels to promote one. Other tools may do so, which servers do not tell. */
+    /** Outside a cluster: the master has replicas, but no Sentinels to promote one. Other tools may do so, which the servers cannot show. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("NoAutomaticFailover")
     record NoAutomaticFailover(NodeId master) implements ReplicationFinding {}

@@ -16,9 +16,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Masters that answer and each call themselves the owner of the same slots.
+ * The reachable masters that claim the same slots (split brain).
  *
- * @param slots that another one claims as well, by owner, from the lowest config epoch to the highest; empty if there are no rivals
+ * @param slots the disputed slots of each master, from the lowest config epoch to the highest; empty if there are no rivals
  */
 public record RivalOwners(Map<NodeId, SlotSet> slots) {
     public RivalOwners {
@@ -53,8 +53,8 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
     }
 
     /**
-     * Whether masters only seem to share slots that move between them: the slots are marked, or the masters were asked at different times. Masters that reach
-     * each other settle a claim with their next message. A replica that has taken over is no master in the view of its old one.
+     * Whether the shared claim is only a slot migration: the slots are open, or the masters were polled at different times.
+     * All claimants must see each other as live masters; those settle a claim with their next message. That excludes a failover that the old master has missed.
      */
     static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants, SlotSet slots) {
         SlotSet unmarked = slots;
@@ -97,7 +97,7 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
         return slots.values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** The cluster as a picture must show it: each rival with the slots that it claims. */
+    /** The topology for display, in which each rival also has the disputed slots that it claims. */
     public ClusterTopology shown(ClusterTopology topology) {
         return slots.isEmpty()
                 ? topology

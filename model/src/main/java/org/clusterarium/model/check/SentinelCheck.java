@@ -28,7 +28,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Compares what Sentinels say with each other and with what the servers say, and finds what would keep them from a failover. */
 public final class SentinelCheck {
-    /** A Sentinel reads INFO every ten seconds. */
+    /** INFO older than this counts as missing; a Sentinel polls it every ten seconds. */
     private static final long INFO_MISSING_MILLIS = 60_000;
 
     private static final int FEWEST = 3;
@@ -45,9 +45,9 @@ public final class SentinelCheck {
     }
 
     /**
-     * In a fixed order; nothing where there are no Sentinels.
+     * Returns the Sentinel findings in a fixed order; none if there are no Sentinels.
      *
-     * @param servers what the servers say, if they were asked
+     * @param servers the observation of the servers, if they were polled
      */
     public static List<Finding> check(SentinelReports reports, Optional<ClusterObservation> servers) {
         SentinelCheck check = new SentinelCheck(reports, servers);
@@ -80,7 +80,7 @@ public final class SentinelCheck {
         }
     }
 
-    /** Sentinels may know a server by another address. Then the server announces that address, or shows their connections. */
+    /** Finds masters that no Sentinel monitors. One that Sentinels know by another address announces that address or shows their connections. */
     private void checkUnwatched(ClusterObservation seen) {
         Map<NodeId, NodeAddress> known = reports.addresses();
         for (ClusterNode master : MergedView.of(seen.views()).masters()) {
@@ -100,7 +100,7 @@ public final class SentinelCheck {
         }
     }
 
-    /** After a failover Sentinels name different servers of one deployment for a moment; never servers that know nothing of each other. */
+    /** Finds Sentinels that name different masters. Servers of one deployment mean a disagreement, as after a failover; unrelated servers mean a reused name. */
     private void checkAddresses(String name, List<Opinion> opinions) {
         Map<String, List<NodeId>> byServer = new TreeMap<>();
         Map<String, MasterReport> reported = new TreeMap<>();
@@ -130,7 +130,7 @@ public final class SentinelCheck {
         FailoverOutlook outlook = FailoverOutlook.of(reports, name);
         switch (outlook.hindrance()) {
             case NO_QUORUM -> {
-                // if there never were as many, checkNumber tells it
+                // checkNumber reports a quorum above the number of Sentinels
                 if (outlook.quorum() <= master.voters()) {
                     findings.add(new SentinelFinding.QuorumLost(name, outlook.usable(), outlook.quorum()));
                 }
@@ -145,7 +145,7 @@ public final class SentinelCheck {
                                 .map(replica -> idOf(replica.instance()))
                                 .toList()));
             case NONE, UNDER_WAY, UNKNOWN, TILT, NO_DATA, NO_RIGHTS, RENAMED_COMMANDS -> {
-                // Sentinels in TILT and servers that would not obey are named one by one
+                // Sentinels in TILT and servers that would refuse their commands get individual findings
             }
         }
     }
@@ -205,7 +205,7 @@ public final class SentinelCheck {
         }
     }
 
-    /** It lives and follows its master, but where it says that it is no Sentinel finds it. */
+    /** Whether a replica is alive and follows its master, but no Sentinel reaches it at its announced address. */
     private boolean isOutOfReach(ReplicaReport replica, List<Opinion> opinions) {
         String address = replica.instance().address().hostAndPort();
         boolean isDownForAll = opinions.stream()
@@ -218,7 +218,7 @@ public final class SentinelCheck {
                         .isPresent();
     }
 
-    /** Whether a server that is known by this address, or announces it, is asked at another one and follows its master. */
+    /** Whether a polled server that has or announces this address reports its master link as up. */
     static boolean works(ClusterObservation seen, NodeAddress address) {
         return seen.facts().entrySet().stream()
                 .filter(server -> server.getValue().masterLinkUp())
@@ -238,7 +238,7 @@ public final class SentinelCheck {
                 .map(other -> other.address().host())
                 .collect(Collectors.toCollection(TreeSet::new));
         reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().host()));
-        // on this computer alone the clients fail with the host, too
+        // on localhost the clients would fail with the host too
         boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
         boolean isTooHigh = master.settings().quorum() > master.voters();
         if (!isTooHigh && (master.voters() < FEWEST || hosts.size() < FEWEST && !isLocal)) {
@@ -265,8 +265,8 @@ public final class SentinelCheck {
     }
 
     /**
-     * Sentinels that do not vote: they watch others, or are down for all that know them and do not answer here either. Each Sentinel has its own list, and the
-     * youngest may know none of the dead.
+     * Finds listed Sentinels that cannot vote: they do not monitor this master, or neither their peers nor we can reach them.
+     * Merges the lists of all Sentinels, because the newest one may know none of the dead.
      */
     private void checkVoters(String name, List<Opinion> opinions) {
         Map<NodeId, InstanceReport> listed = new LinkedHashMap<>();
@@ -329,7 +329,7 @@ public final class SentinelCheck {
         });
     }
 
-    /** The master of one name must be no server of another. */
+    /** Finds a master that is also monitored under another name. */
     private void checkNames() {
         Set<String> told = new TreeSet<>();
         for (String name : reports.masterNames()) {
@@ -344,7 +344,7 @@ public final class SentinelCheck {
         }
     }
 
-    /** They have another password than the others. */
+    /** Finds Sentinels that refuse the login of their peers because they have a different password. */
     private void checkPasswords() {
         Map<NodeId, List<NodeId>> refused = new TreeMap<>();
         for (SentinelReport one : answering.values()) {

@@ -12,14 +12,14 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 
-/** Something about the Sentinels of a deployment that is not as it should be. Masters are named as the Sentinels name them. */
+/** Findings about the Sentinels of a deployment. Masters are identified by the names that the Sentinels use. */
 public sealed interface SentinelFinding extends Finding {
     /**
      * The master does not answer: clients cannot write until a replica has taken over.
      *
      * @param hindrance why no replica can take over; NONE if one can
-     * @param successors replicas of which one takes over
-     * @param downAfterMillis for so long Sentinels wait before they begin
+     * @param successors the replicas that may be promoted
+     * @param downAfterMillis how long Sentinels wait before they start a failover
      */
     @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("WatchedMasterDown")
@@ -96,7 +96,7 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("MasterUnwatched")
     record MasterUnwatched(NodeId server) implements SentinelFinding {}
 
-    /** Under one name Sentinels watch servers that have nothing to do with each other: a wrong address, or two deployments with one name. */
+    /** Sentinels monitor unrelated servers under one name: a wrong address, or two deployments with the same name. */
     @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("NameUsedTwice")
     record NameUsedTwice(String master, Map<String, List<NodeId>> sentinelsByServer) implements SentinelFinding {
@@ -105,7 +105,7 @@ public sealed interface SentinelFinding extends Finding {
         }
     }
 
-    /** A Sentinel answers others only with errors: they have another password. */
+    /** A Sentinel replies to other Sentinels only with errors, because their passwords differ. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelRefusesOthers")
     record RefusesOthers(NodeId sentinel, List<NodeId> others) implements SentinelFinding {
@@ -114,7 +114,7 @@ public sealed interface SentinelFinding extends Finding {
         }
     }
 
-    /** All Sentinels are alive, but the quorum is so high that the loss of one ends all failovers. */
+    /** All Sentinels are alive, but the quorum is so high that losing one makes failover impossible. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("QuorumTooHigh")
     record QuorumTooHigh(String master, int quorum, int sentinels) implements SentinelFinding {}
@@ -124,12 +124,12 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("NoSentinelQuorum")
     record QuorumLost(String master, int usable, int quorum) implements SentinelFinding {}
 
-    /** Too few Sentinels reach each other to elect the one that fails over; dead ones count. */
+    /** Too few Sentinels reach each other to elect a failover leader. Dead Sentinels still count towards the required majority. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("NoSentinelMajority")
     record MajorityLost(String master, int usable, int majority, int voters) implements SentinelFinding {}
 
-    /** No replica could be promoted; the list names those that there are. */
+    /** No replica could be promoted. The list contains all replicas of the master. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("NoFitReplica")
     record NoFitReplica(String master, List<NodeId> replicas) implements SentinelFinding {
@@ -152,12 +152,12 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("SentinelIdTwice")
     record IdTwice(NodeId sentinel, String addresses) implements SentinelFinding {}
 
-    /** A replica of this master follows a server that is none of its own: two deployments may share one name. */
+    /** A replica of this master follows a server outside its group; two deployments may share one name. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("FollowsOutsider")
     record FollowsOutsider(String master, NodeId replica, NodeId followed) implements SentinelFinding {}
 
-    /** Two names stand for servers of one deployment: a failover under one name goes past the other, which then starts one of its own. */
+    /** One deployment is monitored under two names. A failover under one name is unknown to the other, which then starts its own. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("WatchedTwice")
     record WatchedTwice(String master, String other, NodeId server) implements SentinelFinding {}
@@ -180,7 +180,7 @@ public sealed interface SentinelFinding extends Finding {
         }
     }
 
-    /** A server is well, but no Sentinel reaches it at the address that it announces. */
+    /** A server is healthy, but no Sentinel reaches it at the address that it announces. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("OutOfSentinelsReach")
     record OutOfReach(String master, NodeId server) implements SentinelFinding {}
@@ -195,7 +195,7 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("SentinelIdle")
     record Idle(NodeId sentinel, String master) implements SentinelFinding {}
 
-    /** A Sentinel does not answer here, though others reach it, or it is connected to the servers: its opinion is missing. */
+    /** A Sentinel does not reply to this program, though other Sentinels reach it or it is connected to the servers. Its view is missing. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelSilent")
     record Silent(NodeId sentinel) implements SentinelFinding {}
@@ -223,12 +223,12 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("SentinelInTilt")
     record InTilt(NodeId sentinel) implements SentinelFinding {}
 
-    /** A Sentinel cannot write its file, which is its memory: after a restart it would vote twice. */
+    /** A Sentinel cannot write its configuration file, which holds its state. After a restart it could vote twice. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelFileUnwritable")
     record FileUnwritable(NodeId sentinel, String error) implements SentinelFinding {}
 
-    /** Sentinels do not watch a master in the same way. */
+    /** Sentinels have different settings for the same master. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("SentinelSettingsDiffer")
     record SettingsDiffer(String master, String option, Map<String, List<NodeId>> sentinelsByValue)
@@ -243,17 +243,17 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("FewSentinels")
     record Few(String master, int sentinels, int hosts) implements SentinelFinding {}
 
-    /** One Sentinel less would survive as many losses. */
+    /** The number of Sentinels is even: one fewer would tolerate as many failures. */
     @Judgement(area = Area.SENTINELS, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
     @WireName("EvenSentinels")
     record Even(String master, int sentinels) implements SentinelFinding {}
 
-    /** The server was silent for more than half of the time after which it counts as down. */
+    /** The master was unresponsive for more than half of {@code down-after-milliseconds}. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("DownAfterShort")
     record DownAfterShort(String master, long downAfterMillis, long pauseMillis) implements SentinelFinding {}
 
-    /** A master that keeps nothing on disk: restarted before it counts as down, it is empty, and its replicas copy that. */
+    /** A master has no persistence. If it restarts before it counts as down, it is empty, and its replicas sync the empty dataset. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("RestartsEmpty")
     record RestartsEmpty(String master, NodeId server) implements SentinelFinding {}

@@ -63,7 +63,7 @@ public sealed interface ServiceFinding extends Finding {
     @WireName("NoSpareReplica")
     record NoSpareReplica(NodeId master, int replicas) implements ServiceFinding {}
 
-    /** A migration has taken the right to write from the users of these masters. That is on purpose, and no client has tried to write lately. */
+    /** A migration has deliberately revoked the users' write permission on these masters, and no client has tried to write recently. */
     @Judgement(area = Area.SERVICE, state = HealthState.MAINTENANCE, remedy = Remedy.REPAIR)
     @WireName("ReadOnly")
     record ReadOnly(List<NodeId> masters) implements ServiceFinding {
@@ -115,7 +115,7 @@ public sealed interface ServiceFinding extends Finding {
         }
     }
 
-    /** INFO is denied to this user, so that these servers may refuse writes, or copy nothing, without a sign. */
+    /** INFO is denied to this user, so refused writes or broken replication on these servers would go unnoticed. */
     @Judgement(area = Area.SERVICE, state = HealthState.UNKNOWN, remedy = Remedy.REPAIR)
     @WireName("FiguresHidden")
     record FiguresHidden(List<NodeId> nodes) implements ServiceFinding {

@@ -11,14 +11,14 @@ import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
 
 /**
- * What happens in a cluster at a moment, and what it waits for. It follows from the {@link FailoverStory} and the {@link LossForecast}, so that it never says
- * anything else than they do.
+ * The current state of a cluster as one headline case, such as a silent master or a running election.
+ * It is derived from the {@link FailoverStory} and the {@link LossForecast}, so it never contradicts them.
  */
 public sealed interface Situation {
     /**
      * Two masters claim the same slots.
      *
-     * @param older will lose them, because its epoch is lower
+     * @param older the master that will lose them, because its epoch is lower
      */
     record Split(NodeId older, NodeId newer, SlotSet slots, Writes writes) implements Situation {
         /** What is known about the writes that the older master gets. */
@@ -32,42 +32,46 @@ public sealed interface Situation {
         }
     }
 
-    /** Too few masters live to agree on anything. */
+    /** Too few masters are alive to form a majority. */
     record NoMajority(Voters voters) implements Situation {}
 
     /** Masters have stopped, and no other node has noticed it yet. */
     record Silent(List<NodeId> masters, Voters voters) implements Situation {}
 
-    /** The first other node suspects them. */
+    /** Masters are flagged PFAIL by at least one node. */
     record Suspected(List<NodeId> masters, Optional<NodeId> by, Voters voters) implements Situation {}
 
     /**
-     * The others agree that they have failed.
+     * Masters are flagged FAIL.
      *
-     * @param agreed so many masters; 0 if they were not counted
+     * @param agreed how many masters reported the failure; 0 if they were not counted
      */
     record Agreed(List<NodeId> masters, int agreed, Voters voters) implements Situation {}
 
-    /** The others agreed a while ago that they have failed, and no replica was seen to act. */
+    /** Masters were flagged FAIL a while ago, but no replica has been seen to start an election. */
     record Overdue(List<NodeId> masters) implements Situation {}
 
     /** A replica has set the time at which it will request votes. */
     record Scheduled(List<NodeId> masters, int agreed, Voters voters, NodeId candidate, long inMicros)
             implements Situation {}
 
-    /** @param awaited masters that have not voted yet */
+    /**
+     * A replica is collecting votes.
+     *
+     * @param awaited masters that have not voted yet
+     */
     record Voting(NodeId candidate, int votes, int needed, List<NodeId> awaited) implements Situation {}
 
-    /** They answer again, but the others still call them failed. */
+    /** Masters reply again, but other nodes still flag them FAIL. */
     record Returned(List<NodeId> masters) implements Situation {}
 
-    /** No replica can take over. */
+    /** Masters have failed, and no replica can take over. */
     record Abandoned(List<NodeId> masters, SlotSet slots) implements Situation {}
 
     /** No node has ever owned these slots, or the owner gave them up. */
     record Unassigned(SlotSet slots) implements Situation {}
 
-    /** So many servers know each other, and none of them owns a slot yet. */
+    /** The servers have met each other, but none owns a slot yet. */
     record Met(int servers) implements Situation {}
 
     /** Every slot has a living master, but some still refuse commands. */
@@ -76,10 +80,10 @@ public sealed interface Situation {
     /** Masters answer, but refuse writes. */
     record ReadOnly(List<NodeId> masters) implements Situation {}
 
-    /** A replica has taken over, and the old master is still away. */
+    /** A replica has taken over, and the old master is still down. */
     record Replaced(NodeId former, NodeId by) implements Situation {}
 
-    /** Nodes are away on which no slot depends. */
+    /** Some nodes are down, but no slot depends on them. */
     record Away(List<NodeId> nodes) implements Situation {}
 
     /** Hosts do not reach the others, and no node has noticed it yet. */
@@ -90,7 +94,7 @@ public sealed interface Situation {
 
     record Served() implements Situation {}
 
-    /** As far as it is known at the moment; empty outside a cluster, and where no node is known. */
+    /** The situation at a moment, from what was known then; empty outside a cluster, or if no node is known. */
     static Optional<Situation> at(Timeline timeline, long nowMicros) {
         DeploymentSnapshot shown = timeline.snapshotAt(nowMicros);
         return shown.topology().has(Capability.SLOTS)

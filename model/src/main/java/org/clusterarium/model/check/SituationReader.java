@@ -26,7 +26,7 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Finds the {@link Situation} of one moment. */
 final class SituationReader {
-    /** A replica asks for votes within a second after the verdict, and a second later for each better replica. */
+    /** A takeover counts as overdue after this time. A replica requests votes within a second of FAIL, plus a second for each better replica. */
     private static final long MAX_TAKEOVER_MICROS = 5_000_000;
 
     private static final Set<StoryKind> OF_ELECTION =
@@ -85,7 +85,7 @@ final class SituationReader {
         return new Situation.Split(older, byEpoch.getLast(), rivals.disputed(), writes);
     }
 
-    /** A failover that is under way is told before what cannot be repaired. */
+    /** The situation when masters are lost. A running failover takes precedence over shards that cannot recover. */
     private Situation ofLost(LossForecast forecast) {
         List<Fate> waiting = forecast.shards().stream()
                 .filter(fate -> !fate.candidates().isEmpty())
@@ -188,7 +188,7 @@ final class SituationReader {
                 .isPresent();
     }
 
-    /** Whether it was repaired after the others had agreed that it failed. */
+    /** Whether a master came back after it was flagged FAIL. */
     private boolean hasReturned(NodeId master) {
         long failedAt = agreement(master).map(StoryStep::timeMicros).orElse(Long.MAX_VALUE);
         return !dead.contains(master)
@@ -206,7 +206,7 @@ final class SituationReader {
     }
 
     private Optional<StoryStep> suspicion(NodeId master) {
-        // the first one, as the picture names it
+        // the first suspicion, which the picture shows too
         return steps.stream()
                 .filter(step -> step.kind() == StoryKind.PFAIL && step.subject().equals(Optional.of(master)))
                 .findFirst();

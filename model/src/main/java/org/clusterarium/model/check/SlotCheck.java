@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Coverage, owners and open slots, and the epochs that decide between owners. */
+/** Checks slot coverage, conflicting owners, open slots, and the epochs that decide between owners. */
 public final class SlotCheck {
     private final List<NodeView> views;
     private final ClusterTopology merged;
@@ -29,7 +29,7 @@ public final class SlotCheck {
         this.merged = merged;
     }
 
-    /** All that the views alone tell of slots. Nothing where servers have none. */
+    /** Returns the slot findings that follow from the views alone; none for a deployment without slots. */
     public static List<Finding> check(List<NodeView> views, ClusterTopology merged) {
         if (!merged.has(Capability.SLOTS)) {
             return List.of();
@@ -63,20 +63,20 @@ public final class SlotCheck {
         }
     }
 
-    /** A master that is cut off still claims the slots that its successor serves. */
+    /** The slots of a failed master that no other node serves. A partitioned master still claims the slots that its successor serves. */
     private SlotSet unserved(ClusterNode failed) {
         boolean answers = views.stream().anyMatch(view -> view.observer().equals(failed.id()));
         return answers ? failed.slots().minus(merged.coveredSlots()) : failed.slots();
     }
 
-    /** Who holds itself for the owner. */
+    /** Finds slots that several nodes claim for themselves. */
     private void checkClaims() {
         SlotOwners claims = new SlotOwners();
         views.forEach(view -> view.topology().node(view.observer()).ifPresent(claims::add));
         claims.shared().forEach((owners, slots) -> findings.add(new SlotFinding.SlotsClaimedTwice(owners, slots)));
     }
 
-    /** Owners by the opinion of any node; where they claim the slot themselves, another finding says so. */
+    /** Finds slots whose owner differs between views, except those already reported as claimed twice. */
     private void checkDisputes() {
         SlotOwners owners = new SlotOwners();
         views.forEach(view -> view.topology().nodes().forEach(owners::add));
@@ -169,7 +169,7 @@ public final class SlotCheck {
         List<Finding> findings = new ArrayList<>();
         Map<Long, List<NodeId>> byEpoch = new TreeMap<>();
         for (ClusterNode master : merged.masters()) {
-            // epoch 0 is that of a master which never took part in anything
+            // a master with epoch 0 was never assigned an epoch
             if (master.configEpoch() > 0 && !master.has(NodeFlag.FAIL) && !master.has(NodeFlag.HANDSHAKE)) {
                 byEpoch.computeIfAbsent(master.configEpoch(), epoch -> new ArrayList<>())
                         .add(master.id());

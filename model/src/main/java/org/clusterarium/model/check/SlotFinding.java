@@ -29,7 +29,7 @@ public sealed interface SlotFinding extends Finding {
     @WireName("SlotsOfLostOwner")
     record SlotsOfLostOwner(NodeId owner, SlotSet slots) implements SlotFinding {}
 
-    /** Several nodes hold themselves for the owner of these slots, in order of id. */
+    /** Several nodes claim these slots for themselves; the owners are in order of id. */
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
     @WireName("SlotsClaimedTwice")
     record SlotsClaimedTwice(List<NodeId> owners, SlotSet slots) implements SlotFinding {
@@ -47,7 +47,7 @@ public sealed interface SlotFinding extends Finding {
         }
     }
 
-    /** Kinds about a slot that a node still marks as migrating or importing. */
+    /** A finding about a slot that a node still marks as migrating or importing. */
     sealed interface OfOpenSlot extends SlotFinding {
         NodeId node();
 
@@ -59,12 +59,12 @@ public sealed interface SlotFinding extends Finding {
         }
     }
 
-    /** A slot is still on its way: a reshard is running or was left unfinished. */
+    /** A slot is still migrating or importing: a resharding is running or was left unfinished. */
     @Judgement(area = Area.SLOTS, state = HealthState.AT_RISK, remedy = Remedy.FIX)
     @WireName("SlotOpen")
     record SlotOpen(NodeId node, OpenSlot slot) implements OfOpenSlot {}
 
-    /** A replica holds a slot for being on its way, which only its master can know (valkey issues 998 and 1664). */
+    /** A replica marks a slot as migrating or importing, though only its master can know that (valkey issues 998 and 1664). */
     @Judgement(area = Area.SLOTS, state = HealthState.AT_RISK, remedy = Remedy.FIX)
     @WireName("SlotOpenOnReplica")
     record SlotOpenOnReplica(NodeId node, OpenSlot slot) implements OfOpenSlot {}
@@ -116,10 +116,10 @@ public sealed interface SlotFinding extends Finding {
     }
 
     /**
-     * A master tries to take slots from another one, fails, and never gives up.
+     * A master keeps retrying a slot import that fails.
      *
-     * @param reason of the server
-     * @param task the name by which it can be cancelled
+     * @param reason the server's message
+     * @param task the name for cancelling the import
      */
     @Judgement(area = Area.SLOTS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("ImportRepeats")

@@ -20,8 +20,8 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * All findings about a deployment that is watched: those of {@link HealthCheck}, and what only an observer knows who asks all the time. A server that has
- * just died is in no other server's view yet, and outside a cluster its death is in none at all.
+ * All findings about a monitored deployment: those of {@link HealthCheck}, plus those that only continuous polling reveals.
+ * For example, no view shows a server that has just died, and outside a cluster none ever does.
  */
 public final class SnapshotCheck {
     private final DeploymentSnapshot now;
@@ -49,7 +49,7 @@ public final class SnapshotCheck {
         return List.copyOf(check.findings);
     }
 
-    /** Whether there are servers and none of them answers: then all that is known is old. */
+    /** Whether there are servers but none replies, so that all data is stale. */
     public static boolean isSilent(DeploymentSnapshot snapshot) {
         return !snapshot.nodes().isEmpty() && snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
@@ -81,13 +81,13 @@ public final class SnapshotCheck {
         }
     }
 
-    /** In a lab, the process is known. */
+    /** Whether the node's process is known to be killed or paused, which is only the case in a lab. */
     private boolean hasEnded(ClusterNode node) {
         NodeStatus status = now.nodes().get(node.id());
         return status != null && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED);
     }
 
-    /** Servers outside a cluster that have lost the one that does not answer here either. Members of a cluster say so themselves. */
+    /** Outside a cluster: the servers, or else Sentinels, that have also lost a server that does not reply to us. Cluster nodes report this with flags. */
     private List<NodeId> witnesses(ClusterNode silent) {
         if (topology.has(Capability.BUS)) {
             return List.of();
@@ -113,7 +113,7 @@ public final class SnapshotCheck {
         return witnesses;
     }
 
-    /** Masters that answer, and whose slots are not served: they hold the cluster for down. */
+    /** Finds masters that reply but do not serve their slots, because they consider the cluster down. */
     private void checkRefused() {
         SlotSet covered = now.health().coveredSlots();
         List<NodeId> refusing = topology.masters().stream()
@@ -128,7 +128,7 @@ public final class SnapshotCheck {
         }
     }
 
-    /** Sentinels need some seconds to miss a master. The user should not promote a replica by hand meanwhile. */
+    /** Reports a dead master before its Sentinels notice, which takes some seconds, so that the user does not promote a replica manually meanwhile. */
     private void checkWatched() {
         SentinelReports reports = now.sentinels();
         for (String name : reports.masterNames()) {

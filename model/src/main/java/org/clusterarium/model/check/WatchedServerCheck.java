@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 
-/** Whether the servers under one name of the Sentinels take writes now, and whether they would obey when a replica has to take over. */
+/** Checks the servers of one Sentinel master name: whether they accept writes now, and whether they would accept the commands of a failover. */
 final class WatchedServerCheck {
     private final SentinelReports reports;
     private final Optional<ClusterObservation> servers;
@@ -39,7 +39,7 @@ final class WatchedServerCheck {
         this.master = master;
     }
 
-    /** @param master what the Sentinel says that counts most */
+    /** @param master the report of the leading Sentinel */
     static List<Finding> check(
             SentinelReports reports, Optional<ClusterObservation> servers, String name, MasterReport master) {
         WatchedServerCheck check = new WatchedServerCheck(reports, servers, name, master);
@@ -75,7 +75,7 @@ final class WatchedServerCheck {
         }
     }
 
-    /** By its own account, or, if it was not asked, by what it told the Sentinel. */
+    /** Whether the master has the replica role, by its own reply or, if it was not polled, by the Sentinel's report. */
     private boolean isReplica(NodeId server) {
         return answers(server)
                 ? topology.node(server).filter(node -> !node.isMaster()).isPresent()
@@ -100,14 +100,14 @@ final class WatchedServerCheck {
         }
     }
 
-    /** It may have been linked after the Sentinel asked. */
+    /** Whether our own poll shows the replica's link as up. It may have come up after the Sentinel's last INFO. */
     private boolean isLinked(NodeId replica) {
         return servers.map(seen -> seen.facts().get(replica))
                 .filter(ServerState::masterLinkUp)
                 .isPresent();
     }
 
-    /** It answers neither here nor to any Sentinel. Sentinels that are not asked for long have no opinion. */
+    /** Whether a server replies neither to us nor to any Sentinel. Sentinels without a recent report are not counted. */
     private boolean isSilent(InstanceReport server, Function<MasterReport, InstanceReport> seenBy) {
         boolean worksElsewhere = servers.filter(seen -> SentinelCheck.works(seen, server.address()))
                 .isPresent();
@@ -125,7 +125,7 @@ final class WatchedServerCheck {
         return servers.filter(seen -> seen.facts().containsKey(server)).isPresent();
     }
 
-    /** What servers would answer if they were told to take over, or to follow another one. */
+    /** Finds servers that would refuse the Sentinels' failover commands because of missing rights or renamed commands. */
     private void checkOrders() {
         Map<String, List<NodeId>> renamed = new TreeMap<>();
         for (NodeAddress address : master.servers()) {

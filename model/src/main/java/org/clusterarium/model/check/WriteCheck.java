@@ -24,13 +24,13 @@ public final class WriteCheck {
     private static final String ON_SNAPSHOT_ERROR = "stop-writes-on-bgsave-error";
     private static final String WANTED_REPLICAS = NodeInfo.WANTED_REPLICAS;
 
-    /** On which it depends whether a master refuses writes. */
+    /** The settings that decide whether a master refuses writes. */
     public static final List<String> SETTINGS = List.of(ON_SNAPSHOT_ERROR, WANTED_REPLICAS, ConfigurationCheck.SAVE);
 
-    /** Among the settings of a node that a migration has made read-only: "true" if it has refused a write lately, else "false". Absent for other nodes. */
+    /** The settings key of a node that a migration has made read-only: "true" if it refused a write recently, else "false". Absent for other nodes. */
     public static final String READ_ONLY_AND_WRITTEN = "migration-denies-writes";
 
-    /** What says nothing about writes, or more than that. */
+    /** Obstacles that are not counted as write refusals: they do not block writes, or they block more than writes. */
     private static final Set<WriteObstacle> NO_REFUSALS = Set.of(
             WriteObstacle.CLIENTS_WAIT,
             WriteObstacle.CONNECTIONS,
@@ -86,7 +86,7 @@ public final class WriteCheck {
         return check.findings;
     }
 
-    /** Outside a cluster: all are replicas, or all that answer are, and have lost their master. */
+    /** Outside a cluster: reports NoMaster if all servers are replicas, or if all that reply are replicas that have lost their master. */
     private void checkWhetherAnyIsMaster(ClusterTopology merged) {
         if (merged.has(Capability.SLOTS)) {
             return;
@@ -161,7 +161,7 @@ public final class WriteCheck {
     /**
      * Every reason for which a master refuses writes now. Checks and plans share it.
      *
-     * @param settings as CONFIG GET tells them, of {@link #SETTINGS}
+     * @param settings the values of {@link #SETTINGS} from CONFIG GET
      */
     public static Set<WriteObstacle> refusals(ServerState facts, Map<String, String> settings) {
         Set<WriteObstacle> all = EnumSet.noneOf(WriteObstacle.class);
@@ -181,16 +181,16 @@ public final class WriteCheck {
         return "0".equals(settings.get("min-replicas-max-lag")) ? 0 : (int) number(settings, WANTED_REPLICAS);
     }
 
-    /** 0 for what is absent or no number. */
+    /** The value of a numeric setting; 0 if it is absent or not a number. */
     static long number(Map<String, String> settings, String name) {
         String text = settings.getOrDefault(name, "");
         return text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
     }
 
     /**
-     * The findings, and servers that refuse this program for a reason that holds for all clients: their state is no longer unknown.
+     * Adds a finding for each server that refuses this program with an error that all clients get, in place of its "not asked" finding.
      *
-     * @param troubles of servers that could not be asked, with the addresses at which they are reached
+     * @param troubles the errors of servers that could not be polled, with the addresses at which they are reached
      * @param routes where the servers are reached
      */
     public static List<Finding> withRefusals(
@@ -216,7 +216,7 @@ public final class WriteCheck {
     }
 
     private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {
-        // it becomes the end of a sentence
+        // drop the full stop: the text is inserted at the end of a sentence
         String words = error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
         return new ServiceFinding.RefusesCommands(node.id(), words, topology.isServing(node));
     }

@@ -8,10 +8,10 @@ import java.util.Set;
  *
  * @param name with its sub-command, in capitals, such as {@code CONFIG GET}
  * @param traits flags and ACL categories, such as {@code readonly} and {@code @dangerous}
- * @param summary empty if the server does not tell, as most modules and servers before 7.0; and so are the others
+ * @param summary empty, like the following components, for most modules and for servers before 7.0
  * @param arguments such as {@code key value [NX|XX]}
  * @param options words that may stand among the arguments, such as {@code NX}
- * @param since the version that brought it
+ * @param since the version that introduced it
  * @param complexity such as {@code O(1)}
  */
 public record CommandInfo(

@@ -16,7 +16,7 @@ import org.clusterarium.model.investigate.KeyPlaces;
 
 /** The commands of a server, those of its modules among them, as it lists them itself. */
 public final class CommandTable {
-    /** Answered in 2 ms, also by a server with all modules. */
+    /** The commands that fetch the table. They take 2 ms, even on a server with all modules. */
     public static final List<NodeCommand> QUESTIONS =
             List.of(NodeCommand.of("COMMAND"), NodeCommand.of("COMMAND", "DOCS"));
 
@@ -123,7 +123,7 @@ public final class CommandTable {
                 .orElse(List.of());
     }
 
-    /** Names and options as text. Keys may be any bytes, and lose them here. */
+    /** The arguments of a command as text, for matching names and options. Binary keys are not preserved. */
     static List<String> words(NodeCommand command) {
         return IntStream.range(0, command.size()).mapToObj(command::text).toList();
     }
@@ -183,7 +183,7 @@ public final class CommandTable {
             return flags.contains("optional") ? "[" + whole + "]" : whole;
         }
 
-        /** An optional choice has the brackets of its option. */
+        /** Wraps a choice in angle brackets, unless it is optional and so gets square brackets. */
         private static String choice(String values, boolean isBracketed) {
             return isBracketed ? values : "<" + values + ">";
         }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a line can go on.
+ * The completions for the last word of a console line.
  *
- * @param from where the word begins that would be replaced
- * @param words in capitals, in order
+ * @param from the index at which the word to replace starts
+ * @param words the candidates, in capitals and sorted
  */
 public record Completion(int from, List<String> words) {
-    /** Proposes commands, then sub-commands, then options. The words of the line are not taken apart: names have no quotes. */
+    /** Proposes commands, then sub-commands, then options. The line is split at spaces only, because these names are never quoted. */
     public static Completion of(String line, CommandTable table) {
         int from = line.lastIndexOf(' ') + 1;
         String begun = line.substring(from).toUpperCase(Locale.ROOT);
@@ -38,7 +38,7 @@ public record Completion(int from, List<String> words) {
                 .toList();
     }
 
-    /** The line with one of the words, ready for the next one. */
+    /** The line completed with one of the words and a space. */
     public String applied(String line, String word) {
         return line.substring(0, from) + word + " ";
     }

@@ -13,7 +13,7 @@ public final class ConsoleHistory {
     private int at;
     private String begun = "";
 
-    /** Keeps a line, and forgets where the person was. */
+    /** Adds a line and moves the cursor to the end of the history. */
     public void add(String line) {
         boolean isAgain = !lines.isEmpty() && lines.getLast().equals(line);
         if (!isAgain && SecretParameters.in(QuotedWords.of(line)).isEmpty()) {
@@ -25,7 +25,11 @@ public final class ConsoleHistory {
         at = lines.size();
     }
 
-    /** @param shown stays if there is no earlier line */
+    /**
+     * Moves to the previous line and returns it.
+     *
+     * @param shown the current input; returned if the history is empty
+     */
     public String earlier(String shown) {
         if (at == lines.size()) {
             begun = shown;
@@ -34,7 +38,7 @@ public final class ConsoleHistory {
         return lines.isEmpty() ? shown : lines.get(at);
     }
 
-    /** At the end comes the line that was begun. */
+    /** Moves to the next line and returns it. After the newest line, returns the input that the user had started. */
     public String later(String shown) {
         if (at == lines.size()) {
             return shown;

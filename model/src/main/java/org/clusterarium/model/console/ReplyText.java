@@ -14,12 +14,12 @@ public final class ReplyText {
 
     private ReplyText() {}
 
-    /** Without a line end. */
+    /** Formats a reply as {@code redis-cli} does, without a final line break. */
     public static String of(NodeReply reply) {
         return text(reply, NodeReply.Text::utf8);
     }
 
-    /** With texts as they came, to be written as JSON. */
+    /** Like {@link #of}, but leaves the text unchanged, for use in JSON. */
     public static String exact(NodeReply reply) {
         return text(reply, NodeReply.Text::exact);
     }
@@ -51,7 +51,7 @@ public final class ReplyText {
         return items.isEmpty() ? "(empty array)" : String.join("\n" + indent, lines);
     }
 
-    /** Within double quotes. */
+    /** Escapes a text for use within double quotes. */
     private static String escaped(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\"", "\\\"")
@@ -90,7 +90,7 @@ public final class ReplyText {
         return '"' + PlainText.json(escaped(text)) + '"';
     }
 
-    /** Whether an item of CLUSTER SLOTS or CLUSTER SHARDS is in the place of an address, and none that may be shown. */
+    /** Whether an item of CLUSTER SLOTS or CLUSTER SHARDS stands in place of a host but is a secret that must not be shown. */
     private static boolean isHidden(List<NodeReply> items, int at) {
         boolean isHost = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Int
                 || at > 0

@@ -9,11 +9,11 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 
-/** Who gets a command that was typed for all nodes. */
+/** Chooses the nodes that receive a console command typed for all nodes. */
 public final class TargetNodes {
     private TargetNodes() {}
 
-    /** The masters that own its keys. Without keys all nodes, but changes of data only go to masters: replicas refuse them. */
+    /** The masters that own the command's keys. A command without keys goes to all nodes, or only to masters if it writes. */
     public static List<ClusterNode> of(NodeCommand typed, CommandTable table, ClusterTopology topology) {
         Set<Integer> slots = table.keys(typed).stream().map(HashSlot::of).collect(Collectors.toSet());
         boolean isWrite = table.find(CommandTable.words(typed))

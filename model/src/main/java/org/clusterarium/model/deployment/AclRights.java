@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks a server for a right without changing anything, and grants missing rights. Rights have the words of ACL rules, such as {@code cluster|setslot}. The key
- * {@code ~} is one that hardly any pattern has but that of all keys.
+ * Builds commands that test an ACL permission without side effects, and the line that grants missing ones.
+ * Rights are named as in ACL rules, such as {@code cluster|setslot}. Tests use the key {@code ~}, which hardly any pattern but "all keys" matches.
  */
 public final class AclRights {
-    /** Rights that are worth something only together with those to keys and databases. */
+    /** Rights that are useful only together with access to keys and databases. */
     private static final Set<String> ON_DATA = Set.of(
             "cluster|migrateslots",
             "del",
@@ -32,12 +32,12 @@ public final class AclRights {
             "type",
             "watch");
 
-    /** Carries nothing out. It is the only script that a read-only connection may run. */
+    /** A script that checks a permission without executing the command. It is the only script that a read-only connection may run. */
     static final String SCRIPT = "return redis.acl_check_cmd(unpack(ARGV)) and 1 or 0";
 
     private static final String NODE = "0000000000000000000000000000000000000000";
 
-    /** A command for each right, for ACL DRYRUN. That carries nothing out, so the arguments only have to be as many as the server expects. */
+    /** A command for each right, for ACL DRYRUN. It is not executed, so only the number of arguments must be right. */
     private static final Map<String, String> ASKED = byRight(
             "asking",
             "client kill type normal",
@@ -101,8 +101,8 @@ public final class AclRights {
             "watch ~");
 
     /**
-     * A harmless command for each right, for servers without ACL DRYRUN. Each only reads, or is refused after the ACL has let it pass: there is no such key,
-     * node or slot, no server listens at port 1, port 0 is none, and {@code value} is no dump, port, parameter or option.
+     * A harmless command for each right, for servers without ACL DRYRUN. Each only reads, or fails after the ACL check.
+     * The keys, nodes and slots do not exist, nothing listens on port 1, port 0 is invalid, and {@code value} is no valid dump, port, parameter or option.
      */
     private static final Map<String, String> SENT = byRight(
             "cluster addslotsrange 16384 16384",
@@ -146,9 +146,9 @@ public final class AclRights {
     }
 
     /**
-     * The question whether a user has a right; servers answer it since 7.0.
+     * The ACL DRYRUN command that tests whether a user has a right; servers support it since 7.0.
      *
-     * @throws IllegalArgumentException for a right of which is not known how to ask for it
+     * @throws IllegalArgumentException if no test command is known for the right
      */
     public static NodeCommand question(String user, String right) {
         return NodeCommand.of(
@@ -174,21 +174,21 @@ public final class AclRights {
         return List.of(command.split(" "));
     }
 
-    /** What needs the right and does no harm; empty for rights that cannot be tried. */
+    /** A harmless command that needs the right; empty if the right cannot be tested this way. */
     public static Optional<NodeCommand> harmless(String right) {
         return Optional.ofNullable(SENT.get(right)).map(AclRights::command);
     }
 
-    /** Whether the right is limited to some keys or databases where the user is. */
+    /** Whether the right is subject to the user's key and database restrictions. */
     public static boolean isOnData(String right) {
         return ON_DATA.contains(right);
     }
 
     /**
-     * The line of ACL SETUSER that gives a user these rights and no others. What is done to data becomes a selector, which has all keys and databases for these commands alone: the patterns and the
-     * {@code db=} of the user itself would open them to all its other commands, too, and {@code db=} replaces what was permitted before.
+     * The ACL SETUSER line that grants a user exactly these rights. Data commands go into a selector with all keys and databases.
+     * Changing the user's own patterns and {@code db=} would also affect its other commands, and {@code db=} replaces the earlier permission.
      *
-     * @param rights in the words of ACL rules, such as {@code cluster|setslot}
+     * @param rights named as in ACL rules, such as {@code cluster|setslot}
      * @param hasSelectors whether the server has selectors, as since 7.0
      */
     public static String grant(String user, Collection<String> rights, boolean hasSelectors) {

@@ -10,20 +10,20 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Where nodes are really reached that announce addresses of another network (containers, NAT). An entry knows the node by its id, so
- * that it still holds when the node announces another address after a restart.
+ * Maps announced addresses to reachable ones, for nodes in another network (containers, NAT).
+ * An entry identifies its node by id, so it stays valid when the node announces a new address after a restart.
  *
- * @param entries at most one for a node id and one for an announced address
+ * @param entries at most one per node id and one per announced address
  */
 public record AddressMap(List<Entry> entries) {
     public static final AddressMap EMPTY = new AddressMap(List.of());
 
     /**
-     * One node.
+     * The mapping for one node.
      *
      * @param node empty if the user wrote the entry by hand
-     * @param announced what the node says
-     * @param reachable what works from here
+     * @param announced the address that the node announces
+     * @param reachable the address that works from this machine
      */
     public record Entry(Optional<NodeId> node, NodeAddress announced, NodeAddress reachable) {
         boolean isFor(Entry other) {
@@ -41,7 +41,7 @@ public record AddressMap(List<Entry> entries) {
         entries = List.copyOf(unique);
     }
 
-    /** The map that leads to every node which was found at another address than it announces. */
+    /** Builds the map of all nodes that were found at another address than they announce. */
     public static AddressMap of(List<NodeRoute> ways) {
         return new AddressMap(ways.stream()
                 .filter(NodeRoute::isMapped)
@@ -57,7 +57,7 @@ public record AddressMap(List<Entry> entries) {
         return find(announced).map(Entry::reachable).orElse(announced);
     }
 
-    /** Where a node is reached; its id decides before its address. */
+    /** The reachable address of a node. An entry for its id takes precedence over one for its address. */
     public NodeAddress reachable(NodeId node, NodeAddress announced) {
         return entries.stream()
                 .filter(entry -> entry.node().filter(node::equals).isPresent())
@@ -66,7 +66,7 @@ public record AddressMap(List<Entry> entries) {
                 .orElseGet(() -> reachable(announced));
     }
 
-    /** What the node announces that is reached there: the reverse of {@link #reachable(NodeAddress)}. */
+    /** The address announced by the node that is reached here: the reverse of {@link #reachable(NodeAddress)}. */
     public NodeAddress announced(NodeAddress reachable) {
         return entries.stream()
                 .filter(entry -> entry.reachable().hostAndPort().equals(reachable.hostAndPort()))
@@ -82,7 +82,7 @@ public record AddressMap(List<Entry> entries) {
         return new AddressMap(all);
     }
 
-    /** Only where an address is changed by the map. */
+    /** The entries as {@code host:port} texts, from announced to reachable address. */
     public Map<String, String> asText() {
         Map<String, String> text = new LinkedHashMap<>();
         entries.forEach(entry ->
@@ -99,8 +99,8 @@ public record AddressMap(List<Entry> entries) {
     /**
      * The announced and the reachable address of a node.
      *
-     * @param announced what it says, or what others say of it
-     * @param reachable where it was found by its id; empty if it was found nowhere
+     * @param announced the address that the node or its peers report
+     * @param reachable where a node with this id was found; empty if it was not found
      */
     public record NodeRoute(NodeId node, NodeAddress announced, Optional<NodeAddress> reachable) {
         /** Whether the announced address does not lead to the node, but another one does. A node that has met no other yet may announce none. */

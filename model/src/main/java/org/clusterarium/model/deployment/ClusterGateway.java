@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Port to the servers of a deployment: the only way by which a command leaves the application. */
+/** The interface for sending commands to the servers of a deployment. Every command that the application sends goes through it. */
 public interface ClusterGateway extends AutoCloseable {
     ConnectionMode mode();
 
     /**
-     * Sends a command to one node. Safe to call from any thread; never blocks. A node that does not answer in time, or at all, is an
-     * answer ({@link NodeReply.Unreachable}), and so is an error reply; the stage fails only with {@link CommandRefusedException}
-     * when {@link CommandPolicy} does not permit the command in this mode, before a byte is sent, and with
-     * {@link IllegalStateException} after {@link #close()}, or when the command changes something and cannot be recorded.
+     * Sends a command to one node. Safe to call from any thread; never blocks.
+     * A timeout or connection failure is returned as {@link NodeReply.Unreachable}, and an error reply is returned like any other.
+     * The stage fails with {@link CommandRefusedException}, before anything is sent, if {@link CommandPolicy} forbids the command in this mode.
+     * It fails with {@link IllegalStateException} after {@link #close()}, or if a changing command cannot be recorded.
      */
     CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command);
 
@@ -31,10 +31,10 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
-     * Sends commands to one node, in this order and if possible in one piece; each is carried out, even if others fail. As with
-     * {@link #send} otherwise; if one of them is not permitted or cannot be recorded, none is sent.
+     * Sends commands to one node in order, pipelined if possible. Each is executed even if others fail; otherwise like {@link #send}.
+     * If one of them is not permitted or cannot be recorded, none is sent.
      *
-     * @return the replies in the order of the commands, when all are there
+     * @return the replies in the order of the commands, once all have arrived
      */
     default CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
         List<CompletableFuture<NodeReply>> replies = commands.stream()
@@ -45,9 +45,9 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
-     * Sends commands to a database other than the first. Connections are shared, so SELECT, the commands and SELECT 0 leave in one piece.
+     * Sends commands to the given database. Connections are shared, so SELECT, the commands and SELECT 0 are sent as one pipeline.
      *
-     * @return the replies to the commands; if the database cannot be chosen, each of them is the reason
+     * @return the replies to the commands; if SELECT fails, its error in place of each reply
      */
     default CompletionStage<List<NodeReply>> sendAll(NodeAddress node, int database, List<NodeCommand> commands) {
         if (commands.isEmpty()) {
@@ -65,10 +65,7 @@ public interface ClusterGateway extends AutoCloseable {
                                 .toList());
     }
 
-    /**
-     * The reply to a command that was not carried out because its database could not be chosen. Servers of one cluster may have different numbers of
-     * databases, and none has keys in one that it does not have.
-     */
+    /** The reply to a command whose SELECT failed. Cluster nodes may differ in their number of databases, so a missing database counts as empty. */
     static NodeReply unchosen(NodeCommand command, NodeReply refusal) {
         boolean isMissing = refusal instanceof NodeReply.Error said
                 && (said.message().contains("DB index is out of range")
@@ -83,41 +80,40 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
-     * Asks over a connection of its own, for a question that the server may hold back together with all that comes after it. As with {@link #send}
-     * otherwise.
+     * Sends a command on a separate connection, because the server may block it and all that follows. Otherwise like {@link #send}.
      *
-     * @return {@link NodeReply.Nil} if there is no answer within a second
+     * @return {@link NodeReply.Nil} if there is no reply within a second
      */
     default CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
         return send(node, question);
     }
 
     /**
-     * Sends commands that hold a node up, such as MIGRATE, group after group, so that others are served in between; at most as many are under way
-     * as keep the node busy over the distance. Ends after a group that met an error or got no answer; what is left then has not been sent. As with
-     * {@link #sendAll} otherwise. Gateways that have no better way send all in one piece.
+     * Sends blocking commands such as MIGRATE group by group, so that the node serves other clients in between. Otherwise like {@link #sendAll}.
+     * Only enough groups are in flight to keep the node busy despite the latency. After an error or a missing reply, the rest is not sent.
+     * The default implementation sends all at once.
      *
      * @param groups commands that must arrive together
-     * @return the replies to what was sent, in order
+     * @return the replies to the commands that were sent, in order
      */
     default CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
         return sendAll(node, flat(groups));
     }
 
     /**
-     * Whether {@link #relay} is the better way between two nodes: both are near, and the source can do what it takes. Asks them; never fails.
+     * Whether {@link #relay} is the better method between two nodes: both have low latency, and the source supports it. Queries them; never fails.
      *
-     * @param source as announced, and so is the target
+     * @param source the announced address, as for the target
      */
     default CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
         return CompletableFuture.completedStage(false);
     }
 
     /**
-     * Hands slots over by way of this process. As with {@link #sendAll} otherwise.
+     * Moves slots by passing their keys through this process. Otherwise like {@link #sendAll}.
      *
-     * @return what became of each, in order: {@link SlotRelay#DONE}, {@link SlotRelay#KEYS_LEFT}, {@link SlotRelay#DECLINED}, or no answer if the slot
-     *     may be released, or copies may lie at the target. What has no reply was not begun.
+     * @return the result for each slot, in order: {@link SlotRelay#DONE}, {@link SlotRelay#KEYS_LEFT} or {@link SlotRelay#DECLINED}.\n"No answer" means that the
+     *     slot may be released, or that copies may be at the target. Slots without a result were not started.
      */
     default CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
         return CompletableFuture.completedStage(
@@ -125,20 +121,20 @@ public interface ClusterGateway extends AutoCloseable {
     }
 
     /**
-     * Tells which nodes a node lists, so that a gateway with a password knows which nodes others confirm.
+     * Reports a node's view to the gateway, so that a gateway with a password knows which nodes are confirmed by others.
      *
-     * @param histories ids of its data, which a master and its replicas have in common
+     * @param histories the node's replication ids, which a master shares with its replicas
      */
     default void heard(NodeAddress node, ClusterTopology view, Set<String> histories) {}
 
     /**
-     * Tells that no person named these addresses, and no server lists them: a gateway with a password is careful with it there.
+     * Marks addresses as guessed: the user did not name them and no server lists them. The gateway restricts sending its password there.
      *
-     * @param areLikely whether a server is known to be there; one at a time may then show that it belongs to the others
+     * @param areLikely whether a server is known to be there; one at a time may then prove that it belongs to the deployment
      */
     default void guessed(Collection<NodeAddress> addresses, boolean areLikely) {}
 
-    /** What a node has done by now for all users of this gateway. A cheap read. */
+    /** The counts of commands that a node has executed so far for all users of this gateway. Cheap to call. */
     default OwnCommands own(NodeAddress node) {
         return OwnCommands.NONE;
     }
@@ -152,22 +148,22 @@ public interface ClusterGateway extends AutoCloseable {
         return commands;
     }
 
-    /** Ends every connection; what is under way is answered with {@link NodeReply.Unreachable}. */
+    /** Closes all connections; pending commands complete with {@link NodeReply.Unreachable}. */
     @Override
     void close();
 
     /**
-     * What a node has done for this program by a moment, so that it is not taken for the work of clients.
+     * Counts of this program's own commands at a node, so that they are not mistaken for client load.
      *
      * @param answered commands that the node has answered
-     * @param begun how often keys began to move between any servers, which then send each other commands that cannot be counted
-     * @param ended how often that was over
+     * @param begun key moves started between any servers; these send each other commands that cannot be counted
+     * @param ended key moves finished
      */
     record OwnCommands(long answered, long begun, long ended) {
         /** The count of a gateway that does not count. */
         public static final OwnCommands NONE = new OwnCommands(0, 0, 0);
 
-        /** How many commands came between two moments; {@link Double#NaN} if keys moved meanwhile. */
+        /** The number of own commands since an earlier count; {@link Double#NaN} if keys moved meanwhile. */
         public double since(OwnCommands earlier) {
             return begun == earlier.ended ? answered - earlier.answered : Double.NaN;
         }
@@ -175,7 +171,7 @@ public interface ClusterGateway extends AutoCloseable {
 
     /** Counts the commands that nodes answer for this program, so that they are not taken for the work of clients. */
     final class CommandCount {
-        /** With these, keys move, or a program watches how servers move them. */
+        /** Commands that move keys, or that poll a migration which the servers run themselves. */
         private static final Set<String> MOVING = Set.of(
                 "MIGRATE",
                 "RESTORE-ASKING",
@@ -204,7 +200,7 @@ public interface ClusterGateway extends AutoCloseable {
 
         public OwnCommands of(NodeAddress node) {
             AtomicLong count = answered.get(node.hostAndPort());
-            // what ends between the two reads still counts as under way
+            // read ended first, so that a move that ends between the two reads still counts as running
             long over = ended.get();
             return new OwnCommands(count == null ? 0 : count.get(), begun.get(), over);
         }

@@ -5,8 +5,8 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * What the nodes themselves say of the cluster. Whether clients can work is judged by {@code model.check.Health}.
  *
- * @param ok whether every reachable node says {@code cluster_state:ok} (and at least one is reachable); those that see no majority of the masters are
- *     not asked while others do
+ * @param ok whether every reachable node says {@code cluster_state:ok} (and at least one is reachable); nodes that see no majority of the masters are ignored if
+ *     others see one
  * @param coveredSlots slots whose owner answers
  * @param currentEpoch the largest currentEpoch any node reported
  */

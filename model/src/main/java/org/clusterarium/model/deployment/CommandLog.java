@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Port to the commands that were sent to the servers of a deployment lately. Safe to ask from any thread; never blocks. */
+/** The log of commands recently sent to the servers of a deployment. Safe to call from any thread; never blocks. */
 public interface CommandLog {
-    /** Nothing was sent. */
+    /** The empty log. */
     CommandLog NONE = watching -> List.of();
 
     /**
@@ -15,7 +15,7 @@ public interface CommandLog {
      * @param number in the order of sending
      * @param timeMicros when it was sent, microseconds of Unix time
      * @param line the line of {@code redis-cli} that does the same, without secrets and without keys
-     * @param watching whether it only kept the picture up to date
+     * @param watching whether it was only a routine poll
      * @param changing whether it may have changed the server
      * @param outcome empty while there is no answer
      */
@@ -39,7 +39,7 @@ public interface CommandLog {
     /**
      * The latest commands, oldest first.
      *
-     * @param watching whether those that only keep the picture up to date are wanted too
+     * @param watching whether to include routine polls
      */
     List<Entry> latest(boolean watching);
 }

@@ -11,12 +11,12 @@ import org.clusterarium.model.deployment.RespReader.ReplyBound;
  * this list are refused too.
  */
 public final class CommandPolicy {
-    /** Any sub-command, or a command without sub-commands. */
+    /** Marks a command that has no sub-commands and is permitted with any arguments. */
     private static final Set<String> ANY = Set.of("");
 
     /**
-     * Commands that neither change a server nor read values of the user's data nor can hold it up for long. The slow log is the exception: it has some
-     * arguments, because users need them to find out what is slow.
+     * Commands that do not change a server, read no user values, and cannot block it for long.
+     * The slow log is an exception: it shows some arguments, which users need to find out what is slow.
      */
     private static final Map<String, Set<String>> OBSERVE = Map.ofEntries(
             Map.entry("PING", ANY),
@@ -127,9 +127,9 @@ public final class CommandPolicy {
                             "SETSLOT")));
 
     /**
-     * What only the steps of a journalled plan may do, never a person's single command. These end a process, drop copies of data, load functions, or write
-     * keys of a backup. They choose the database of a connection that others use too. They copy keys, and delete one of two copies. They read values to find
-     * out which of two keys of one name is the copy.
+     * Commands that only the steps of a journalled plan may send, never a user's single command.
+     * They end a process, drop copies of data, load functions, restore a backup, or select the database of a shared connection.
+     * They also copy keys, compare the values of two keys with the same name, and delete one of the two.
      */
     private static final Map<String, Set<String>> STEPS = Map.ofEntries(
             Map.entry("MSET", ANY),
@@ -144,7 +144,7 @@ public final class CommandPolicy {
             Map.entry("SELECT", ANY),
             Map.entry("SHUTDOWN", ANY));
 
-    /** What reads a little of a key, or prepares for it. */
+    /** Commands that read part of a key's value, or prepare such a read. */
     private static final Set<String> VALUES = Set.of(
             "ARSCAN",
             "ASKING",
@@ -163,7 +163,7 @@ public final class CommandPolicy {
             "ZRANGE",
             "ZSCORE");
 
-    /** What changes a single key, in one piece with the copy that brings it back. */
+    /** Commands that edit a single key, and those that take and restore its undo copy. */
     private static final Set<String> EDITS = Set.of(
             "DUMP",
             "EXEC",
@@ -184,13 +184,13 @@ public final class CommandPolicy {
             "ZADD",
             "ZREM");
 
-    /** Questions whose answer grows with what clients do. */
+    /** Read-only commands whose reply size depends on what clients do. */
     private static final Set<String> GROWING =
             Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
 
     private CommandPolicy() {}
 
-    /** Whether a connection in the mode may send the command, with numbers that do not hold the server up for long. */
+    /** Whether a connection in this mode may send the command, with counts small enough not to block the server for long. */
     public static boolean permits(ConnectionMode mode, NodeCommand command) {
         return isListed(mode, command) && ArgumentLimit.exceeded(mode, command).isEmpty();
     }
@@ -206,12 +206,12 @@ public final class CommandPolicy {
         }
     }
 
-    /** Whether a read-only connection may send the command: also SELECT, with which it counts keys of every database, and goes back to the first. */
+    /** Like {@link #permits}, but also allows SELECT, which a read-only connection needs to count the keys of every database. */
     public static boolean permitsLook(ConnectionMode mode, NodeCommand command) {
         return permits(mode, command) || command.name().equals("SELECT");
     }
 
-    /** Whether the step of a plan may send the command over a connection in the mode. Steps choose their numbers by the time that the server needs. */
+    /** Whether a plan step may send the command in this mode. Argument limits do not apply, because steps size their batches by the server's response time. */
     public static boolean permitsStep(ConnectionMode mode, NodeCommand command) {
         boolean isBare = !command.name().equals("SHUTDOWN") || command.size() == 1;
         return isListed(mode, command) || mode == ConnectionMode.OPERATE && isNamed(STEPS, command) && isBare;
@@ -229,12 +229,12 @@ public final class CommandPolicy {
         return isHarmless(command) || VALUES.contains(command.name());
     }
 
-    /** Whether the reply can have values of the user, which belong into no log. */
+    /** Whether the reply can contain user values, which must not be logged. */
     public static boolean tellsValues(NodeCommand command) {
         return VALUES.contains(command.name()) || EDITS.contains(command.name());
     }
 
-    /** How long the reply can be. */
+    /** The size limit for the reply to a command. */
     public static ReplyBound bound(NodeCommand command) {
         boolean isShort = changesNothing(command) && !tellsValues(command) && !GROWING.contains(command.words());
         return isShort || isGreeting(command) ? ReplyBound.QUESTION : ReplyBound.DATA;
@@ -252,7 +252,7 @@ public final class CommandPolicy {
         return permitted.contains(command.subcommand());
     }
 
-    /** Whether a read-only connection may send the command on its own. */
+    /** Whether a read-only connection may send the command without a special permission. */
     static boolean isHarmless(NodeCommand command) {
         return isNamed(OBSERVE, command) && !clearsLog(command)
                 || command.subcommand().equals("HELP")
@@ -268,7 +268,7 @@ public final class CommandPolicy {
         return command.name().equals("ACL") && command.text(2).equalsIgnoreCase("RESET");
     }
 
-    /** CLUSTER MIGRATION has sub-commands of its own, of which only STATUS asks. */
+    /** Whether this is CLUSTER MIGRATION STATUS, the only read-only sub-command of CLUSTER MIGRATION. */
     private static boolean asksOfMigrations(NodeCommand command) {
         return command.name().equals("CLUSTER")
                 && command.subcommand().equals("MIGRATION")
@@ -276,7 +276,7 @@ public final class CommandPolicy {
                 && command.text(2).equalsIgnoreCase("STATUS");
     }
 
-    /** What Sentinels publish of themselves; other channels may carry the user's data. */
+    /** Whether the command subscribes only to Sentinel channels. Other channels may carry user data. */
     private static boolean hearsSentinels(NodeCommand command) {
         Set<String> channels = switch (command.name()) {
             case "SUBSCRIBE" -> Set.of(SentinelChannels.HELLO);
@@ -291,17 +291,16 @@ public final class CommandPolicy {
     }
 
     /**
-     * The highest number that a single command may name, where this number decides how long the server serves no other client. Steps of a plan have a pace of
-     * their own instead.
+     * The limit for a numeric argument that decides how long a command blocks the server. Plan steps pace themselves instead.
      *
-     * @param what the number counts, as the documentation of the command calls it
-     * @param most that the mode permits
+     * @param what the name of the argument in the command's documentation
+     * @param most the largest value that the mode permits
      */
     record ArgumentLimit(String what, int most) {
         private static final int OBSERVE = 1_000;
         private static final int OPERATE = 10_000;
 
-        /** SCAN looks at so many buckets before it answers (db.c, scanGenericCommand); 0 samples are all elements (object.c, memoryCommand). */
+        /** The limited argument of each command. SCAN visits COUNT buckets per call (db.c, scanGenericCommand); SAMPLES 0 means all elements (object.c, memoryCommand). */
         private static final Map<String, Option> OPTIONS = Map.of(
                 "SCAN", new Option("COUNT", 2, 0),
                 "HSCAN", new Option("COUNT", 3, 0),
@@ -313,19 +312,19 @@ public final class CommandPolicy {
                 "ZRANDMEMBER", new Option("", 1, -OBSERVE),
                 "MEMORY USAGE", new Option("SAMPLES", 3, 1),
                 "CLUSTER GETKEYSINSLOT", new Option("", 2, 0),
-                // -1 are all entries
+                // -1 means all entries
                 "SLOWLOG GET", new Option("", 1, 0));
 
         /**
-         * A number in a command.
+         * Describes a numeric argument of a command.
          *
-         * @param word before the number; empty where the number has a place of its own
-         * @param first position where pairs of a word and its value begin
-         * @param least that is no other way to ask for everything
+         * @param word the keyword before the number; empty for a positional argument
+         * @param first the position where the keyword and value pairs begin
+         * @param least the smallest permitted value; smaller ones would request too much or everything
          */
         private record Option(String word, int first, int least) {}
 
-        /** What a command may not exceed, but does; empty for all others. A lab may do anything. */
+        /** The limit that a command exceeds; empty if it exceeds none. Labs have no limits. */
         static Optional<ArgumentLimit> exceeded(ConnectionMode mode, NodeCommand command) {
             int most = mode == ConnectionMode.OPERATE ? OPERATE : OBSERVE;
             if (mode == ConnectionMode.LAB) {

@@ -9,8 +9,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A command as a person would type it, without secrets and without the user's data: for the command log and the audit log. A shell refuses the
- * line until the person gives the password that was left out; of keys only the number is told.
+ * Formats a command for the command log and the audit log, without secrets and user data. Keys are replaced by their count.
+ * A password becomes a placeholder, so a shell refuses the line until the user supplies it.
  */
 public final class CommandText {
     private static final String HIDDEN = ShellText.missing("REDIS_PASSWORD");
@@ -32,10 +32,7 @@ public final class CommandText {
         return String.join(" ", text.words);
     }
 
-    /**
-     * The words of commands that left together for one node: of those that differ only in their slot or their keys, as a move of slots sends them
-     * by the thousand, one text with the ranges of all slots or the number of all keys.
-     */
+    /** Formats a batch of commands for one node. Commands that differ only in slot or keys are merged into one text with the slot ranges or the key count. */
     public static List<String> ofAll(List<NodeCommand> commands) {
         return CommandSeries.texts(commands);
     }
@@ -110,7 +107,7 @@ public final class CommandText {
         }
     }
 
-    /** Commands that administration uses are shown; of all others the arguments belong to the user. */
+    /** Formats any other command. Shows the arguments of administrative commands and hides all others, which may be user data. */
     private void others() {
         boolean isReset = command.words().equals("CLUSTER RESET");
         if (!isReset && !CommandPolicy.permits(ConnectionMode.OPERATE, command)) {
@@ -139,7 +136,7 @@ public final class CommandText {
         return ShellText.quoted(word.length() > LONGEST_ARGUMENT ? word.substring(0, LONGEST_ARGUMENT) + "…" : word);
     }
 
-    /** Commands of a move of slots that left together and say the same of other slots, or of other keys: one text tells them all. */
+    /** Commands of a slot move that differ only in their slot or keys, summarised as one text. */
     static final class CommandSeries {
         private static final int SLOT = 2;
         /** MIGRATE host port key db timeout, and then options: a key may be called KEYS too. */
@@ -148,7 +145,7 @@ public final class CommandText {
         private static final int NONE = -1;
 
         private final NodeCommand first;
-        /** Up to here, the slot excepted, all commands are the same. */
+        /** The number of leading arguments that all commands share, apart from the slot. */
         private final int common;
 
         private final BitSet slots = new BitSet();
@@ -161,7 +158,7 @@ public final class CommandText {
             add(first);
         }
 
-        /** Where the keys begin that the command names; behind its end if it names none. */
+        /** The index of the command's first key; its size if it has no keys. */
         private static int firstKey(NodeCommand command) {
             return switch (command.name()) {
                 case "MIGRATE" -> command.positionOf("KEYS", MIGRATE_OPTIONS) + 1;
@@ -170,7 +167,7 @@ public final class CommandText {
             };
         }
 
-        /** In the order in which each text has its first command. */
+        /** One text per series, in the order of each series' first command. */
         static List<String> texts(List<NodeCommand> commands) {
             List<CommandSeries> all = new ArrayList<>();
             for (NodeCommand command : commands) {
@@ -185,7 +182,7 @@ public final class CommandText {
             return texts;
         }
 
-        /** Two series at most run beside each other: a mark is taken away and the owner told, slot after slot. */
+        /** Adds a command to one of the last two series if it fits. At most two interleave: clearing a slot's mark and setting its owner. */
         private static boolean isTaken(NodeCommand command, List<CommandSeries> all) {
             for (int i = all.size() - 1; i >= Math.max(0, all.size() - 2); i--) {
                 if (all.get(i).isLike(command)) {

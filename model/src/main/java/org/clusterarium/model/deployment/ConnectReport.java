@@ -8,13 +8,13 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 
 /**
- * What a trial of a connection found.
+ * The result of testing a connection.
  *
- * @param shape of what the seeds belong to
+ * @param shape the kind of deployment that the seeds belong to
  * @param seeds in the order in which they were given
  * @param nodes all nodes of the deployment
- * @param denied what the user may not do, as far as it was noticed
- * @param uncreated whether they are cluster nodes of which no cluster was made yet: none knows another one or owns a slot
+ * @param denied the permissions found to be missing
+ * @param uncreated whether these are cluster nodes that form no cluster yet: none knows another node or owns a slot
  */
 public record ConnectReport(
         Shape shape, List<SeedAnswer> seeds, List<NodeRoute> nodes, List<Permission> denied, boolean uncreated) {
@@ -40,11 +40,11 @@ public record ConnectReport(
     }
 
     /**
-     * What became of asking one seed.
+     * The result of contacting one seed.
      *
-     * @param trouble why there is no usable answer; empty if there is one
+     * @param trouble why there is no usable reply; empty if there is one
      * @param version product and number, empty if unknown
-     * @param id in a cluster
+     * @param id the node id; present only in a cluster
      */
     public record SeedAnswer(
             NodeAddress seed, Optional<Trouble> trouble, Shape shape, String version, Optional<NodeId> id) {}

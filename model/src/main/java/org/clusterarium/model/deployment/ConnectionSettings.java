@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param seeds asked first; at least one must live
  * @param user of the servers' ACL; empty for the default user
  * @param lastKnown reachable addresses of the nodes found last time: seeds too, in case all others died meanwhile
- * @param allowance accepted risks and announced work
+ * @param allowance accepted risks and announced maintenance
  * @param listing group, and whether the program connects when it starts
  */
 public record ConnectionSettings(
@@ -128,11 +128,11 @@ public record ConnectionSettings(
             Verification verification) {
         public static final TlsSettings OFF = new TlsSettings(false, "", "", "", "", Verification.FULL);
 
-        /** What of the server's certificate is checked. */
+        /** Which parts of the server's certificate are verified. */
         public enum Verification {
-            /** Who signed it, and that it is for the server's name. */
+            /** The certificate chain and the host name. */
             FULL,
-            /** Who signed it, as redis-cli does. */
+            /** Only the certificate chain, as redis-cli does. */
             CHAIN,
             /** Nothing: any server would be accepted. */
             NOTHING
@@ -166,10 +166,10 @@ public record ConnectionSettings(
     }
 
     /**
-     * What the user has decided about the state of a deployment: which risks are accepted, and until when work is announced.
+     * The user's exceptions to the health check: accepted risks and an announced maintenance window.
      *
-     * @param risks the reason of each accepted risk, by the name of its kind of finding
-     * @param workUntilMicros end of the announced work, by the clock of the deployment; 0 for none
+     * @param risks the reason for each accepted risk, by the name of its kind of finding
+     * @param workUntilMicros end of the maintenance window, by the clock of the deployment; 0 for none
      */
     public record Allowance(SortedMap<String, String> risks, long workUntilMicros) {
         public static final Allowance NONE = new Allowance(new TreeMap<>(), 0);
@@ -190,7 +190,7 @@ public record ConnectionSettings(
             return new Allowance(fewer, workUntilMicros);
         }
 
-        /** Returns a copy that also accepts these kinds of findings for once, without a reason. */
+        /** Returns a copy that also accepts these kinds of findings, with an empty reason, for one-off use. */
         public Allowance with(Set<String> kinds) {
             SortedMap<String, String> more = new TreeMap<>(risks);
             kinds.forEach(kind -> more.putIfAbsent(kind, ""));
@@ -207,11 +207,11 @@ public record ConnectionSettings(
     }
 
     /**
-     * How the program keeps a saved connection, apart from how it reaches the servers.
+     * The settings of a saved connection that do not affect how servers are reached.
      *
-     * @param group by which the user filters the list; empty for none
-     * @param connects whether the program connects to it when it starts
-     * @param history where its past is read
+     * @param group the group for filtering the list; empty for none
+     * @param connects whether the program connects to it at startup
+     * @param history where its history is read
      */
     public record Listing(String group, boolean connects, HistorySource history) {
         public static final Listing DEFAULT = new Listing("", true, HistorySource.LOCAL);
@@ -257,7 +257,7 @@ public record ConnectionSettings(
             return new SshSettings(ssh.group(2).replaceAll("[\\[\\]]", ""), port, ssh.group(1), "", "");
         }
 
-        /** On the SSH server; empty for the usual one. */
+        /** The collector's port on the SSH server; empty for the default. */
         public OptionalInt collectorPort() {
             Matcher ssh = SSH.matcher(text);
             return ssh.matches() && ssh.group(4) != null

@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 
-/** Port to the connections that the application knows and can make. Safe to call from any thread; nothing blocks. */
+/** Manages the application's saved and open connections. Safe to call from any thread; nothing blocks. */
 public interface Connections {
-    /** Saved ones, in the order in which they were saved. */
+    /** The saved connections, in the order in which they were saved. */
     List<ConnectionSettings> saved();
 
     /** Whether the system has a keychain; if not, passwords must be typed each time. */
     boolean keepsSecrets();
 
-    /** What the keychain knows of a saved connection. */
+    /** Loads the secrets of a saved connection from the keychain. */
     CompletionStage<Secrets> secretsOf(String name);
 
-    /** Tries a connection and lets go of it again. Never fails: what goes wrong is in the report. */
+    /** Tests a connection and closes it again. Never fails: problems are in the report. */
     CompletionStage<ConnectReport> test(ConnectionSettings settings, Secrets secrets);
 
     /**
-     * Connects for good, in mode OBSERVE, and shows the deployment.
+     * Opens a lasting connection in mode OBSERVE and shows the deployment.
      *
      * @param save whether settings go to the settings file, and secrets to the keychain
      */
@@ -28,14 +28,14 @@ public interface Connections {
     /** Ends a connection that was opened, by its name. */
     void close(String name);
 
-    /** Remembers for a saved connection what the user has decided about its state; does nothing for others. */
+    /** Stores the accepted risks and the maintenance window of a saved connection; does nothing for an unsaved one. */
     void allow(String name, Allowance allowance);
 
     /**
-     * Gives a saved connection another name, and ends it if it is open. It keeps its history, its events and what the user has decided about it. Its secrets
-     * are forgotten until it is opened and saved again.
+     * Renames a saved connection and closes it if it is open. History, events and accepted risks are kept.
+     * Its secrets are dropped until it is opened and saved again.
      *
-     * @param newName of no other saved connection
+     * @param newName must not be used by another saved connection
      */
     void rename(String name, String newName);
 

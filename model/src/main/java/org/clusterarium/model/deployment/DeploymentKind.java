@@ -1,6 +1,6 @@
 package org.clusterarium.model.deployment;
 
-/** Where a deployment's truth comes from. */
+/** What is behind a deployment: a lab, a simulation, remote servers or a recording. */
 public enum DeploymentKind {
     /** Java nodes of this application, on real sockets. */
     EMBEDDED_LAB,

@@ -23,11 +23,10 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
  * @param timeMicros of the deployment's clock
  * @param topology the view of the most knowledgeable reachable node; killed nodes stay in it with what was last known
  * @param nodes by id, in topology order
- * @param views the cluster as each node that answered describes it itself, without times of pings and pongs, so that equal views of different
- *     moments are equal; in order of id, empty where no node was asked
- * @param links the bus connections of each node that tells them, as it told them last: some seconds old; empty for servers before redis
- *     7.0, and in recordings
- * @param sentinels what the Sentinels say that watch its masters; empty where there are none
+ * @param views the cluster as each node that answered describes it itself, without times of pings and pongs, so that equal views of different moments are equal; in
+ *     order of id, empty where no node was asked
+ * @param links the bus connections as each node last reported them, some seconds old; empty for servers before redis 7.0, and in recordings
+ * @param sentinels the reports of the Sentinels that monitor its masters; empty where there are none
  */
 public record DeploymentSnapshot(
         long timeMicros,
@@ -100,7 +99,7 @@ public record DeploymentSnapshot(
         return all;
     }
 
-    /** Whether the others agreed that the node has failed, though it lives: it is on a side of a broken network that has no majority. */
+    /** Whether the node is flagged FAIL although it replies, because it is on the minority side of a network partition. */
     public boolean isCutOff(ClusterNode node) {
         ClusterTopology own = views.get(node.id());
         return node.has(NodeFlag.FAIL) && answers(node.id()) && own != null && !own.hasMajority();
@@ -153,7 +152,7 @@ public record DeploymentSnapshot(
                 .findFirst();
     }
 
-    /** The connection over which a node sends its PINGs to another; empty if it has none, or does not tell. */
+    /** The connection over which a node sends its PINGs to another; empty if it has none or does not report its links. */
     public Optional<BusLink> link(NodeId from, NodeId to) {
         return links.getOrDefault(from, List.of()).stream()
                 .filter(link -> link.outgoing() && link.peer().equals(to))

@@ -10,16 +10,16 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Something that is done to the hosts, nodes or network of a {@link Lab}, or that takes it back. Hosts are named as in
- * {@link org.clusterarium.model.topology.Host#name()}, nodes by their ids.
+ * A fault injected into the hosts, nodes or network of a {@link Lab}, or its repair.
+ * Hosts are named as in {@link org.clusterarium.model.topology.Host#name()}, nodes by their ids.
  *
- * <p>A new fault is a record here, its sentences in {@code Fault.properties} of the views, and what it does, in the package {@code fault} of the simulator.
+ * <p>To add a fault, add a record here, its texts to {@code Fault.properties} of the views, and its effect to the simulator's package {@code fault}.
  * Menus, experiments, recordings and scenarios need nothing more.
  */
 public sealed interface Fault {
     /**
-     * Lines of an experiment that mean this fault, each an example: {@code host01} stands for any host, and figures are usual ones, with which the fault
-     * is offered in menus. Times are milliseconds, or seconds with a sign. A line without the figures means what {@link #heals()} such a fault.
+     * Example lines for this fault in an experiment script. {@code host01} stands for any host, and the numbers are the defaults offered in menus.
+     * Times are milliseconds, or seconds if they have a sign. A line without the numbers means the repair ({@link #heals()}) of such a fault.
      */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
@@ -27,15 +27,15 @@ public sealed interface Fault {
         String[] value();
     }
 
-    /** The fault that heals this one; empty if it heals others itself. */
+    /** The fault that repairs this one; empty if there is none, as for a repair itself. */
     default Optional<Fault> heals() {
         return Optional.empty();
     }
 
-    /** Whether a node feels it by itself, and not only by what becomes of others. */
+    /** Whether the fault affects this node directly, not only through other nodes. */
     boolean isFor(String host, NodeId node);
 
-    /** Whether deployments of this kind can carry it out: those whose hosts are ours. */
+    /** Whether deployments of this kind support the fault; only labs do. */
     default boolean isPossibleIn(DeploymentKind kind) {
         return kind == DeploymentKind.SIMULATED_LAB || kind == DeploymentKind.EMBEDDED_LAB;
     }
@@ -46,9 +46,9 @@ public sealed interface Fault {
         BOOT,
         PAUSE,
         RESUME,
-        /** Deletes the data of a dead one, as when a disk was replaced; it still knows who it is. */
+        /** Deletes the data of a killed process, as when a disk is replaced. It keeps its identity. */
         EMPTY,
-        /** Gives a dead one the address that its host has now. */
+        /** Gives a killed process the current address of its host. */
         MOVE,
         /** Boots what is killed and resumes what is paused. */
         HEAL;
@@ -67,13 +67,13 @@ public sealed interface Fault {
 
     /** A fault of processes, which every lab has. */
     sealed interface OfProcesses extends Fault {
-        /** What becomes of each process that it is for. */
+        /** What the fault does to each affected process. */
         default Change change() {
             return getClass().getAnnotation(Does.class).value();
         }
     }
 
-    /** What a fault of processes does to each of them; every kind says it. */
+    /** Declares the change that a process fault makes. Every such fault has this annotation. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
     @interface Does {
@@ -100,12 +100,12 @@ public sealed interface Fault {
         }
     }
 
-    /** What the surroundings of the processes are like, until another fault about the same subject takes its place. */
+    /** A persistent condition of the network, a disk or a clock. It lasts until another fault with the same subject replaces it. */
     sealed interface Lasting extends Fault {
-        /** Such as the disk of a host. */
+        /** What the fault applies to, such as "disk of host01". */
         String subject();
 
-        /** Whether it is about this host alone, or about a group with it. */
+        /** Whether the fault applies to this host, alone or in a group. */
         default boolean isAbout(String host) {
             return false;
         }
@@ -116,7 +116,7 @@ public sealed interface Fault {
         }
     }
 
-    /** About one host. */
+    /** A lasting fault of one host. */
     sealed interface AtHost extends Lasting {
         String host();
 
@@ -129,7 +129,7 @@ public sealed interface Fault {
     /** A fault of the network between hosts. */
     sealed interface OfNetwork extends Lasting {}
 
-    /** Whether all hosts reach each other. */
+    /** A fault that partitions the network or heals a partition. */
     sealed interface Connection extends OfNetwork {
         @Override
         default String subject() {
@@ -137,7 +137,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A cut between these hosts and all others; among themselves they still talk. */
+    /** A partition between these hosts and all others; they still reach each other. */
     sealed interface Cut extends Connection {
         List<String> hosts();
 
@@ -157,7 +157,7 @@ public sealed interface Fault {
         }
     }
 
-    /** What the line between a host and the network is like. */
+    /** A fault of the network link of one host. */
     sealed interface OfLine extends OfNetwork, AtHost {
         @Override
         default String subject() {
@@ -165,7 +165,7 @@ public sealed interface Fault {
         }
     }
 
-    /** What the disk of a host is like, on which all its nodes have their files. */
+    /** A fault of the disk of a host, which holds the files of all its nodes. */
     sealed interface OfDisk extends AtHost {
         @Override
         default String subject() {
@@ -173,7 +173,7 @@ public sealed interface Fault {
         }
     }
 
-    /** What the clock of a host is like. Only where time is simulated: all hosts of a real lab have the clock of their machine. */
+    /** A fault of the clock of a host. Only possible in a simulation: all hosts of a real lab share their machine's clock. */
     sealed interface OfClock extends AtHost {
         @Override
         default String subject() {
@@ -219,7 +219,7 @@ public sealed interface Fault {
     @Does(Change.RESUME)
     record ResumeHost(String host) implements OfHost {}
 
-    /** Deletes the data of every dead node of the host; its nodes still know who they are when they are booted. */
+    /** Deletes the data of every killed node of the host. The nodes keep their identities when they are booted. */
     @WireName("EmptyHost")
     @Line("empty host01")
     @Does(Change.EMPTY)
@@ -274,7 +274,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Nothing gets from these hosts to the others, nor back. */
+    /** Blocks all traffic between these hosts and the others, in both directions. */
     @WireName("Partition")
     @Line("cut off host01")
     record Partition(List<String> hosts) implements Cut {
@@ -283,7 +283,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Nothing gets from these hosts to the others, but they go on hearing them. */
+    /** A one-way partition: blocks traffic from these hosts to the others, but not the reverse. */
     @WireName("Mute")
     @Line("mute host01")
     record Mute(List<String> hosts) implements Cut {
@@ -312,7 +312,7 @@ public sealed interface Fault {
             new Weather(minMicros, maxMicros, lossPerMillion);
         }
 
-        /** What it adds to each message. */
+        /** The latency and loss added to each message. */
         public Weather delay() {
             return new Weather(minMicros, maxMicros, lossPerMillion);
         }
@@ -324,7 +324,7 @@ public sealed interface Fault {
     }
 
     /**
-     * Lets no more through the line of a host.
+     * Limits the bandwidth of a host's network link.
      *
      * @param kilobytesPerSecond in each direction, at least 1
      */
@@ -348,7 +348,7 @@ public sealed interface Fault {
     @Line({"delay host01 off", "limit host01 off"})
     record HealLine(String host) implements OfLine {}
 
-    /** Leaves no room on the disk of a host: what its nodes want to write fails. */
+    /** Fills the disk of a host, so that file writes of its nodes fail. */
     @WireName("FullDisk")
     @Line("disk host01 full")
     record FullDisk(String host) implements OfDisk {
@@ -361,12 +361,12 @@ public sealed interface Fault {
     /**
      * Makes the disk of a host slow.
      *
-     * @param syncMicros that a node waits until something is really on the disk, each time
+     * @param syncMicros the duration of each fsync
      */
     @WireName("SlowDisk")
     @Line("disk host01 slow 500")
     record SlowDisk(String host, long syncMicros) implements OfDisk {
-        /** @throws IllegalArgumentException if it is not slower than a disk of ours */
+        /** @throws IllegalArgumentException if the delay is less than 1 µs */
         public SlowDisk {
             if (syncMicros < 1) {
                 throw new IllegalArgumentException("Not a delay: " + syncMicros + " µs");
@@ -398,7 +398,7 @@ public sealed interface Fault {
     }
 
     /**
-     * Changes how long messages travel.
+     * Sets the latency and packet loss of the whole network.
      *
      * @param minMicros at least 1
      * @param maxMicros not below {@code minMicros}

@@ -32,7 +32,7 @@ public record HostStatus(
         names = names.map(given -> Collections.unmodifiableMap(new LinkedHashMap<>(given)));
     }
 
-    /** A host that has its IP address for itself. */
+    /** Creates the status of a host that does not share its IP address. */
     public HostStatus(Host host, ProcessState state, long sinceMicros, List<NodeId> nodes) {
         this(host, state, sinceMicros, nodes, Optional.empty(), Optional.empty());
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Port to a deployment whose hosts are ours to break: an embedded or a simulated lab. */
+/** Controls a deployment into which faults can be injected: an embedded or a simulated lab. */
 public interface Lab {
     /**
      * Injects a fault. Safe to call from any thread; never blocks.
@@ -37,8 +37,8 @@ public interface Lab {
     }
 
     /**
-     * Ends a server or Sentinel for good: no boot or repair starts it again. A host that was added goes with its last node. Safe to call from any thread; never
-     * blocks.
+     * Removes a server or Sentinel permanently: no boot or repair starts it again. An added host is removed with its last node.
+     * Safe to call from any thread; never blocks.
      *
      * @return fails with {@link IllegalArgumentException} if the lab has no node there
      */
@@ -69,7 +69,7 @@ public interface Lab {
 
     /** What is at an address, seen from a lab. */
     enum Reach {
-        /** A running node of the lab. Before the border is closed, any server. */
+        /** A running node of the lab, or any server while the lab is not isolated yet. */
         OPEN,
         /** A node of the lab that does not run. Another program may have taken its port. */
         DOWN,
@@ -78,8 +78,8 @@ public interface Lab {
     }
 
     /**
-     * Separates the lab from all other servers until it ends. Its nodes and its probe then connect to nodes of the lab only. Call it before you carry out untrusted
-     * commands. Safe to call from any thread.
+     * Isolates the lab until it ends: its nodes and its probe then connect only to nodes of the lab.
+     * Call it before you execute untrusted commands. Safe to call from any thread.
      */
     default void closeBorder() {
         // a simulated lab has no sockets

@@ -26,7 +26,7 @@ public final class LabNames {
         taken.addAll(names.values());
     }
 
-    /** Empty for a node that has had no role yet. */
+    /** The name of a node; empty if it has had no role yet. */
     public Optional<String> of(NodeId node) {
         return Optional.ofNullable(names.get(node));
     }
@@ -56,7 +56,7 @@ public final class LabNames {
         add(node, 1, number -> SENTINEL + number);
     }
 
-    /** A server outside a cluster is known by its address: it keeps its name when that changes. */
+    /** Carries a name over to a node's new id. Outside a cluster the id is the address, so it changes when the server moves. */
     public void moved(NodeId former, NodeId now) {
         of(former).ifPresent(name -> names.putIfAbsent(now, name));
     }

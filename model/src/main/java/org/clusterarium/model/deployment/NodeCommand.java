@@ -10,10 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * A command for one node, as its arguments on the wire. Its text shows only the words that name the command, never its arguments:
- * keys belong to the user, and some arguments are passwords.
- */
+/** A command for one node, stored as its wire arguments. Its {@code toString} omits the arguments, because they may be keys or passwords. */
 public final class NodeCommand {
     private static final Set<String> CONTAINERS = Set.of(
             "ACL",
@@ -50,7 +47,7 @@ public final class NodeCommand {
         byte[] bytes();
     }
 
-    /** @param arguments belong to the command from now on */
+    /** @param arguments owned by the command from now on; not copied */
     private NodeCommand(List<byte[]> arguments) {
         this.arguments = arguments;
         this.name = upper(0);
@@ -150,7 +147,7 @@ public final class NodeCommand {
         return arguments.stream().map(byte[]::clone).toList();
     }
 
-    /** As it is on the wire. */
+    /** The command encoded as RESP. */
     public byte[] encoded() {
         CommandBuffer buffer = new CommandBuffer();
         buffer.add(this);
@@ -178,7 +175,7 @@ public final class NodeCommand {
         return number;
     }
 
-    /** Where a word stands, in either case, from a position on; -1 if nowhere. */
+    /** The position of a word, ignoring case, searching from {@code from}; -1 if it is absent. */
     int positionOf(String word, int from) {
         for (int i = from; i < arguments.size(); i++) {
             if (arguments.get(i).length == word.length() && text(i).equalsIgnoreCase(word)) {
@@ -188,7 +185,7 @@ public final class NodeCommand {
         return -1;
     }
 
-    /** Whether another command, of as many arguments at least, has the same ones before a position, with any word at the excepted one. */
+    /** Whether another command has the same arguments before position {@code before}, except at {@code excepted}. It must have that many arguments. */
     boolean isSame(NodeCommand other, int before, int excepted) {
         for (int i = 0; i < before; i++) {
             if (i != excepted && !Arrays.equals(arguments.get(i), other.arguments.get(i))) {
@@ -208,13 +205,13 @@ public final class NodeCommand {
         return hidden == 0 ? words() : words() + " … (" + hidden + " arguments)";
     }
 
-    /** Commands as they are on the wire (RESP, arrays of bulk strings), one behind the other. Not for several threads. */
+    /** A buffer of RESP-encoded commands (arrays of bulk strings). Not thread-safe. */
     public static final class CommandBuffer {
         private static final int FIRST_BYTES = 1 << 10;
-        /** A longer text than any head. */
+        /** An upper bound for the length of a RESP header. */
         private static final int HEAD_BYTES = 16;
 
-        /** Heads of short arguments by their length: a move of slots writes hundred thousands. */
+        /** Precomputed headers of short arguments, by length: a slot move writes hundreds of thousands. */
         private static final byte[][] SHORT_HEADS =
                 IntStream.range(0, 256).mapToObj(length -> head('$', length)).toArray(byte[][]::new);
 
@@ -228,7 +225,7 @@ public final class NodeCommand {
             this(FIRST_BYTES);
         }
 
-        /** @param expected bytes; it grows where there are more */
+        /** @param expected the initial capacity in bytes; the buffer grows as needed */
         public CommandBuffer(int expected) {
             bytes = new byte[expected];
         }
@@ -307,7 +304,7 @@ public final class NodeCommand {
             return Arrays.copyOf(bytes, length);
         }
 
-        /** Writes in one piece what was added, and is empty again. */
+        /** Writes the content in one call and empties the buffer. */
         public void sendTo(OutputStream sink) throws IOException {
             sink.write(bytes, 0, length);
             length = 0;

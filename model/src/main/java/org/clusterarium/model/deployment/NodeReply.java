@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.PlainText;
 
-/** What became of a command sent to a node: its reply, or why there is none. */
+/** The outcome of a command sent to a node: its reply, or why there is none. */
 public sealed interface NodeReply {
     /** Simple and bulk strings, and what RESP3 adds to them. */
     record Text(byte[] bytes) implements NodeReply {
@@ -20,7 +20,7 @@ public sealed interface NodeReply {
             return new Text(text.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** As it can be shown and kept, see {@link PlainText}. */
+        /** The text, sanitised for display and storage; see {@link PlainText}. */
         public String utf8() {
             return PlainText.lines(exact());
         }
@@ -71,7 +71,7 @@ public sealed interface NodeReply {
             return space < 0 ? message : message.substring(0, space);
         }
 
-        /** Whether this user may not give such a command at all; keys that it may not touch are told with the same code. */
+        /** Whether the ACL denies this user the command itself. Denied keys have the same error code, NOPERM, but another message. */
         public boolean forbidsCommand() {
             return code().equals("NOPERM") && message.contains("permissions to run");
         }
@@ -88,7 +88,7 @@ public sealed interface NodeReply {
         }
     }
 
-    /** The number in an answer to CONFIG GET about one parameter, from 1 to 999,999,999; empty for anything else, as of servers that do not know it. */
+    /** The value in a CONFIG GET reply for one parameter, if it is from 1 to 999,999,999; otherwise empty, as for an unknown parameter. */
     default Optional<Long> parameter() {
         return texts().stream()
                 .skip(1)
@@ -98,7 +98,7 @@ public sealed interface NodeReply {
                 .findFirst();
     }
 
-    /** Whether the node answered, be it with an error. */
+    /** Whether the node replied, even if with an error. */
     default boolean answered() {
         return !(this instanceof Unreachable);
     }
@@ -108,7 +108,7 @@ public sealed interface NodeReply {
         return answered() && !(this instanceof Error);
     }
 
-    /** What was said instead of the answer that was hoped for, in words. */
+    /** Describes an unexpected reply: the error message, the reason for no reply, or that its type is wrong. */
     default String complaint() {
         if (this instanceof Error failure) {
             return failure.message();
@@ -136,7 +136,7 @@ public sealed interface NodeReply {
         return List.of();
     }
 
-    /** The values of an array in which names and values take turns; empty for a reply of another kind. */
+    /** Reads an array of alternating names and values as a map; empty for a reply of another kind. */
     default Map<String, NodeReply> fields() {
         Map<String, NodeReply> fields = new LinkedHashMap<>();
         for (int i = 0; i + 1 < items().size(); i += 2) {

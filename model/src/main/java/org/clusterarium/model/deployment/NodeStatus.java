@@ -71,12 +71,12 @@ public record NodeStatus(
                 Set.of());
     }
 
-    /** Whether keys and memory are known. They are not for a node that never answered, and for one that only logs tell about. */
+    /** Whether keys and memory are known. False for a node that never replied or is known only from logs. */
     public boolean hasFigures() {
         return asOfMicros > 0;
     }
 
-    /** Returns a copy without what changes from one poll to the next while nothing happens. */
+    /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */
     public NodeStatus withoutFigures() {
         return new NodeStatus(
                 id, process, reachable, 0, 0, 0, 0, 0, OptionalLong.empty(), masterLinkUp, version, copying, obstacles);

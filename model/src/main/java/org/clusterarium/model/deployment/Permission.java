@@ -1,19 +1,19 @@
 package org.clusterarium.model.deployment;
 
 /**
- * Something the application would like to do and the servers' ACL does not let this user do.
+ * An ACL permission that the application needs and this user lacks.
  *
- * @param command in the words of ACL rules, such as {@code cluster|setslot}; it may be permitted for some keys or databases
- * @param purpose what it is for
+ * @param command as named in ACL rules, such as {@code cluster|setslot}; it may be permitted for some keys or databases
+ * @param purpose what it is needed for
  */
 public record Permission(String command, Purpose purpose) {
-    /** What does not work without it. */
+    /** The feature that needs the permission. */
     public enum Purpose {
-        /** The picture: topology, states, figures. */
+        /** Monitoring: topology, states and figures. */
         WATCH,
         /** Moving slots, adding and removing nodes, failing over. */
         OPERATE,
-        /** Closing slots that were left open and moving keys one by one, where servers move slots by themselves. */
+        /** Closing slots that were left open and moving keys one by one, on servers that otherwise use atomic slot migration. */
         REPAIR
     }
 }

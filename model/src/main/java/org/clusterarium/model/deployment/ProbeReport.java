@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.SlotRange;
  * @param acknowledged writes the deployment said OK to
  * @param refused writes that failed or timed out
  * @param lost acknowledged writes found missing after healing; empty until it was checked
- * @param outages per run of slots with the same fate, in the order in which they began
+ * @param outages one per range of slots that failed and recovered together, in the order in which they began
  * @param targets where the writes of the last second went, in order of address; files do not keep them
  */
 public record ProbeReport(

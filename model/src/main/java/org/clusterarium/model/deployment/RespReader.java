@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads replies of RESP2 from bytes that arrive in pieces of any size. The gateway, migrations, labs, simulations and the Sentinel of the Java node all use it.
- * Memory grows with the bytes that arrive, never with a length that a server announces. For one thread.
+ * Memory grows with the bytes that arrive, never with a length that a server announces. Not thread-safe.
  */
 public final class RespReader {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int LONGEST_LINE = 64 << 10;
     /** Redis nests three deep (COMMAND INFO, CLUSTER SHARDS). */
     private static final int DEEPEST = 32;
-    /** Longer arrays grow as their items arrive. */
+    /** Maximum initial capacity of an array. Longer arrays grow as their items arrive. */
     private static final int MAX_AT_ONCE = 1_024;
 
     private static final int QUOTED_BYTES = 20;
     private static final int TEN = 10;
     private static final byte[] NONE = {};
 
-    /** The innermost first. */
+    /** Arrays that still lack items, the innermost first. */
     private final Deque<OpenArray> open = new ArrayDeque<>();
 
     private byte[] buffer = NONE;
@@ -39,9 +39,9 @@ public final class RespReader {
     private byte[] bulk = NONE;
 
     private int bulkFilled;
-    /** Negative outside a bulk string. */
+    /** Length of the bulk string being read; negative outside a bulk string. */
     private int bulkLength = -1;
-    /** Announced so far by the reply that is being read. */
+    /** Bytes announced so far by the reply that is being read. */
     private long bytes;
 
     private long elements;
@@ -57,7 +57,7 @@ public final class RespReader {
         return reader;
     }
 
-    /** Adds bytes of the connection. */
+    /** Appends bytes received from the connection. */
     public void feed(byte[] more) {
         int rest = end - next;
         buffer = Arrays.copyOfRange(buffer, next, end + more.length);
@@ -66,7 +66,7 @@ public final class RespReader {
         end = buffer.length;
     }
 
-    /** Adds what one read of the stream brings. Returns the number of bytes, or -1 at the end of the stream. */
+    /** Reads from the stream once and appends the bytes. Returns their number, or -1 at the end of the stream. */
     public int fill(InputStream in) throws IOException {
         int rest = end - next;
         byte[] room = buffer.length - rest < BUFFER_BYTES / 2 ? new byte[rest + BUFFER_BYTES] : buffer;
@@ -80,9 +80,9 @@ public final class RespReader {
     }
 
     /**
-     * Takes the next reply; null until all of it has arrived.
+     * Returns the next reply, or null until all of it has arrived.
      *
-     * @throws TroubleException if the bytes are not RESP2, or the reply exceeds the bound. The reader is of no more use then
+     * @throws TroubleException if the bytes are not RESP2, or the reply exceeds the bound. The reader is unusable afterwards
      */
     public @Nullable NodeReply next(ReplyBound bound) throws TroubleException {
         while (next < end) {
@@ -107,7 +107,7 @@ public final class RespReader {
         return null;
     }
 
-    /** Number of bytes of all replies that were taken. */
+    /** Total size in bytes of all replies returned so far. */
     public long position() {
         return position;
     }
@@ -174,7 +174,7 @@ public final class RespReader {
         return whole;
     }
 
-    /** This reply comes by the thousand. */
+    /** Detects +OK, which is so frequent that one instance is shared. */
     private boolean isOk(int from, int to) {
         return to - from == 2 && buffer[from] == 'O' && buffer[from + 1] == 'K';
     }
@@ -193,7 +193,7 @@ public final class RespReader {
         return first == from ? number : -number;
     }
 
-    /** Takes a line that is no reply, as before an RDB file. Returns it without its end; null until all of it has arrived. */
+    /** Reads a raw line, such as the one before an RDB file. Returns it without its line ending, or null until all of it has arrived. */
     public @Nullable String line() throws TroubleException {
         int from = next;
         int to = skipLine();
@@ -215,7 +215,7 @@ public final class RespReader {
         return -1;
     }
 
-    /** Reads bytes that are no reply, such as an RDB file: first those that have arrived, then from the stream. Returns as {@link InputStream#read}. */
+    /** Reads raw bytes, such as an RDB file: first from the buffer, then from the stream. Returns the same as {@link InputStream#read}. */
     public int read(InputStream in, byte[] into, int from, int length) throws IOException {
         if (next == end) {
             return in.read(into, from, length);
@@ -237,11 +237,11 @@ public final class RespReader {
                         + text(at, Math.min(end, at + QUOTED_BYTES)).strip());
     }
 
-    /** How long a reply can be at most, if the other side is a server and means well. */
+    /** Size limits for a reply. A well-behaved server never exceeds them. */
     public enum ReplyBound {
-        /** The bound for a question about the server: CLUSTER SLOTS has 6 MB where each slot has another master than its neighbours. */
+        /** The bound for queries about the server. CLUSTER SLOTS is 6 MB if every slot has a different master than its neighbours. */
         QUESTION(16, 1, 256 << 10),
-        /** The bound for what may hold keys and values: servers take values of 512 MiB (proto-max-bulk-len). */
+        /** The bound for replies that may hold keys and values: servers accept values of 512 MiB (proto-max-bulk-len). */
         DATA(640, 16, 16 << 10),
         /** For commands of a replication stream, which the master has carried out already. */
         STREAM(Integer.MAX_VALUE, Integer.MAX_VALUE >> 20, 1);
@@ -250,19 +250,19 @@ public final class RespReader {
         private final int elements;
         private final int bytesPerSecond;
 
-        /** @param mebiElements of all arrays of the reply together: each costs this process more memory than it has bytes */
+        /** @param mebiElements maximum elements of all arrays in the reply, in units of 2^20. An element costs more memory than its bytes on the wire */
         ReplyBound(int mebibytes, int mebiElements, int bytesPerSecond) {
             this.mebibytes = mebibytes;
             this.elements = mebiElements << 20;
             this.bytesPerSecond = bytesPerSecond;
         }
 
-        /** The most bytes of the whole reply. */
+        /** Maximum size of the whole reply in bytes. */
         public long bytes() {
             return (long) mebibytes << 20;
         }
 
-        /** What the slowest network carries. A server that sends less counts as silent. */
+        /** The minimum transfer rate. A server that sends more slowly counts as not responding. */
         public int bytesPerSecond() {
             return bytesPerSecond;
         }

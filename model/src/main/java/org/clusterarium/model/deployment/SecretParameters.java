@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Which configuration parameters, and which words of a command or a reply, are passwords or part of a login. */
 public final class SecretParameters {
     private static final NodeReply HIDDEN = NodeReply.Text.of(SecretLabels.FIRST);
-    /** Where an entry of the slow log has the words of the command. */
+    /** Index of the command's arguments within a SLOWLOG entry. */
     private static final int WORDS = 3;
 
     private static final Set<String> TELLING = Set.of("ACL", "COMMANDLOG", "CONFIG", "SENTINEL", "SLOWLOG");
@@ -71,14 +71,14 @@ public final class SecretParameters {
     }
 
     /**
-     * Replies without the passwords in them, and without their hashes.
+     * Returns the replies with passwords and their hashes masked.
      *
      * @param replies in the order of the commands; there may be fewer
      * @param labels replace passwords of the configuration and of ACL LIST
      */
     public static List<NodeReply> masked(List<NodeReply> replies, List<NodeCommand> commands, SecretLabels labels) {
         if (commands.stream().noneMatch(command -> TELLING.contains(command.name()))) {
-            // a move of slots sends thousands per second
+            // fast path: moving slots sends thousands of commands per second
             return replies;
         }
         List<NodeReply> shown = new ArrayList<>(replies);
@@ -123,7 +123,7 @@ public final class SecretParameters {
         return new NodeReply.Array(shown);
     }
 
-    /** Names and values in turn. An empty value shows that there is no password. */
+    /** Masks secrets in a reply of alternating names and values. Empty values stay, to show that no password is set. */
     private static NodeReply parameters(NodeReply reply, SecretLabels labels) {
         if (!(reply instanceof NodeReply.Array sequence)) {
             return reply;

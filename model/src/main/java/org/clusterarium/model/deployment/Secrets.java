@@ -2,7 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.util.Optional;
 
-/** What opens a connection, typed by the user or from the system's keychain. Its text reveals nothing. */
+/** The passwords for a connection, typed by the user or read from the system's keychain. {@code toString} does not reveal them. */
 public final class Secrets {
     public static final Secrets NONE = new Secrets(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -13,7 +13,7 @@ public final class Secrets {
     /**
      * @param servers password of the ACL user
      * @param ssh password of the SSH user, or of the key file
-     * @param sentinels password of the Sentinels; without it that of the servers is tried, and then none
+     * @param sentinels password of the Sentinels; if empty, the servers' password is tried, and then no password
      */
     public Secrets(Optional<char[]> servers, Optional<char[]> ssh, Optional<char[]> sentinels) {
         this.sentinels = sentinels.map(char[]::clone);
@@ -21,12 +21,12 @@ public final class Secrets {
         this.ssh = ssh.map(char[]::clone);
     }
 
-    /** As typed into two fields; what is empty is none. */
+    /** Creates secrets from the typed server and SSH passwords. An empty string means no password. */
     public static Secrets typed(String servers, String ssh) {
         return typed(servers, ssh, "");
     }
 
-    /** The passwords that a person has typed, with that of the Sentinels. */
+    /** Creates secrets from the typed server, SSH and Sentinel passwords. An empty string means no password. */
     public static Secrets typed(String servers, String ssh, String sentinels) {
         return new Secrets(secret(servers), secret(ssh), secret(sentinels));
     }

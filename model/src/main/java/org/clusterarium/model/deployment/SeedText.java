@@ -9,9 +9,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /**
- * Seeds as people write them: addresses {@code host:port}, {@code [::1]:7000} or {@code host} (port 6379), and URIs
- * {@code redis://user:password@host:port} or {@code rediss://…} (IANA registration of the scheme), separated by spaces, commas, semicolons or
- * lines. A database number in a URI is read over: this application looks at servers, not at databases.
+ * Parses seed addresses typed by the user, separated by spaces, commas, semicolons or line breaks. Accepts {@code host:port}, {@code [::1]:7000} and {@code host}
+ * (port 6379). Also accepts the URIs {@code redis://user:password@host:port} and {@code rediss://…} (IANA registration of the scheme). A database number in a URI is
+ * ignored: this application monitors servers, not databases.
  */
 public final class SeedText {
     public static final int DEFAULT_PORT = 6379;
@@ -28,7 +28,7 @@ public final class SeedText {
     private SeedText() {}
 
     /**
-     * What a text says. Its text reveals no password.
+     * The seeds and login found in a text. {@code toString} does not reveal the password.
      *
      * @param user empty if no URI named one
      * @param encrypted whether a URI asked for TLS
@@ -105,7 +105,7 @@ public final class SeedText {
         return new NodeAddress(host, port, 0);
     }
 
-    /** Then a number after it can only be a port: {@code ::1:7000}, as CLUSTER NODES writes it. An interface may be named, as in fe80::1%eth0. */
+    /** Whether the text is a full IPv6 address, optionally with an interface (fe80::1%eth0). A number after it is then a port, as in {@code ::1:7000} of CLUSTER NODES. */
     private static boolean isIpv6(String text) {
         return IpText.isIpv6(text.replaceFirst("%.*", ""));
     }
@@ -117,7 +117,7 @@ public final class SeedText {
                 return port;
             }
         } catch (NumberFormatException notANumber) {
-            // told below, as a number out of range is
+            // reported below, like a number out of range
         }
         throw new IllegalArgumentException("The port must be a number from 1 to " + LARGEST_PORT + ": " + whole);
     }

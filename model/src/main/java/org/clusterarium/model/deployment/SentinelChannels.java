@@ -2,9 +2,9 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 
-/** Where Sentinels publish what they do. */
+/** The Pub/Sub channels on which Sentinels publish. */
 public final class SentinelChannels {
-    /** At the servers that they watch: where each Sentinel is, and which master it believes in ({@code sentinel.c}, SENTINEL_HELLO_CHANNEL). */
+    /** The channel on monitored servers where each Sentinel announces its address and its current master ({@code sentinel.c}, SENTINEL_HELLO_CHANNEL). */
     public static final String HELLO = "__sentinel__:hello";
 
     /** Patterns for the events that a Sentinel publishes to its own clients, such as {@code +sdown}. */

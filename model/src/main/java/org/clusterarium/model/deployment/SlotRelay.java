@@ -7,28 +7,28 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Slots with few keys that change hands by way of this process. Their keys are copied while the source alone serves them, for a node that only
- * imports gets no requests; then one transaction of the source, which is void if a key has changed meanwhile, marks the slot as migrating and
- * deletes the keys. From that moment on the source sends clients to the copies. Neither node waits for the other, as a source does in MIGRATE.
+ * A request to move slots with few keys through this process instead of by MIGRATE. The keys are copied while the source alone serves them; an importing node gets
+ * no requests yet. Then one transaction on the source marks the slot as migrating and deletes the keys. It aborts if a key has changed meanwhile. Afterwards the
+ * source redirects clients to the copies. Unlike in MIGRATE, neither node blocks on the other.
  *
- * @param source where the owner is reached
- * @param target where the next one is reached; it must import the slots already
- * @param owner the next one
+ * @param source address of the current owner
+ * @param target address of the new owner; it must already be importing the slots
+ * @param owner id of the new owner
  */
 public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, List<Load> loads) {
-    /** Most keys of a slot: a server compares each key that it watches with all others ({@code multi.c}, watchForKey). */
+    /** Maximum keys per slot. WATCH compares each key with all keys already watched ({@code multi.c}, watchForKey). */
     public static final int MAX_KEYS = 200;
 
     /** Users without this command move slots by MIGRATE. */
     public static final NodeCommand COPY = NodeCommand.of("RESTORE-ASKING");
 
-    /** The outcome for a slot that has gone over with all its keys. */
+    /** The outcome for a slot that has moved with all its keys. */
     public static final NodeReply DONE = NodeReply.Text.OK;
 
-    /** The outcome for a slot that the source has released, with keys that came meanwhile and are still there. */
+    /** The outcome for a slot that the source has released, but where keys created meanwhile remain on the source. */
     public static final NodeReply KEYS_LEFT = NodeReply.Text.of("KEYSLEFT");
 
-    /** The outcome for a slot that was left as it was: a key has changed, or the values are too much for this way. */
+    /** The outcome for a slot that was left unchanged: a key has changed, or the values are too large for a relay. */
     public static final NodeReply DECLINED =
             new NodeReply.Error("DECLINED a key has changed, or the values are too many");
 
@@ -42,7 +42,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
     }
 
     /**
-     * One slot.
+     * One slot to move, with its keys.
      *
      * @param keys at most {@link #MAX_KEYS}
      */
@@ -53,7 +53,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
         }
     }
 
-    /** Takes copies away from a target whose source has not let the slot go; every second reply tells. */
+    /** Returns ASKING and DEL for each copy, to clean up a target whose source has kept the slot. Every second reply is the result of a DEL. */
     public static List<NodeCommand> drop(List<byte[]> copies) {
         List<NodeCommand> commands = new ArrayList<>(2 * copies.size());
         for (byte[] key : copies) {
@@ -63,7 +63,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
         return commands;
     }
 
-    /** What the source carries out, two commands for each slot: for permission and records. */
+    /** The commands that the source runs, two per slot. Used for permission checks and logging. */
     public List<NodeCommand> atSource() {
         List<NodeCommand> commands = new ArrayList<>(2 * loads.size());
         for (Load load : loads) {
@@ -74,7 +74,7 @@ public record SlotRelay(NodeAddress source, NodeAddress target, NodeId owner, Li
         return commands;
     }
 
-    /** What the target carries out, one for each slot, without the values. */
+    /** The commands that the target runs, one per slot, without the values. */
     public List<NodeCommand> atTarget() {
         List<NodeCommand> commands = new ArrayList<>(loads.size());
         for (Load load : loads) {

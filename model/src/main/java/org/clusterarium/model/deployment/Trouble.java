@@ -5,15 +5,15 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * A node that gives no usable answer.
+ * A problem with a node that gives no usable reply.
  *
- * @param node where it was asked
- * @param detail what the system or the server said, untranslated; never a secret
+ * @param node the address that was contacted
+ * @param detail the message of the system or the server, untranslated; never a secret
  * @param sinceMicros when it began, microseconds of Unix time
  */
 public record Trouble(NodeAddress node, TroubleKind kind, String detail, long sinceMicros) {
 
-    /** Why a node cannot be reached, or answers with nothing but an error. Each kind has its words and its way out in the window's texts. */
+    /** Why a node cannot be reached, or replies only with an error. The window's texts have a description and a remedy for each kind. */
     public enum TroubleKind {
         /** Nothing is listening on the address. */
         REFUSED,
@@ -25,11 +25,11 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         NO_ROUTE,
         /** The connection ended before the answer came. */
         LOST,
-        /** What answered does not speak RESP. */
+        /** The peer does not speak RESP. */
         NOT_REDIS,
-        /** The reply is longer than any right answer to the question. */
+        /** The reply is longer than any valid reply to the command. */
         REPLY_TOO_LONG,
-        /** Too few trusted members list the address: it was not asked, and got no password. */
+        /** Too few trusted members list the address, so it was not contacted and no password was sent to it. */
         NOT_CONFIRMED,
         /** TLS is on here, but the server does not speak it at this port. */
         TLS_NOT_SPOKEN,
@@ -58,7 +58,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         /** A password was given, but the server has none. */
         PASSWORD_NOT_WANTED,
         NO_PERMISSION,
-        /** It tells how many keys it has, and not in which slots. */
+        /** The server reports how many keys it has, but not in which slots. */
         KEYS_UNCOUNTED,
         PROTECTED_MODE,
         LOADING,
@@ -71,7 +71,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OUTSIDE_LAB,
         OTHER;
 
-        /** Whether the server answers, but does not let this user in. */
+        /** Whether this is an authentication failure. */
         public boolean isOfLogin() {
             return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;
         }
@@ -97,7 +97,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
             if (message.startsWith("LOADING")) {
                 return LOADING;
             }
-            // with the space, for BUSYKEY and BUSYGROUP are about keys
+            // with the space, because BUSYKEY and BUSYGROUP are about keys
             if (message.startsWith("BUSY ")) {
                 return BUSY;
             }
@@ -111,7 +111,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
 
         private final TroubleKind kind;
 
-        /** @param detail what was said about it, without secrets */
+        /** @param detail the error message, without secrets */
         public TroubleException(TroubleKind kind, String detail) {
             super(detail);
             this.kind = kind;

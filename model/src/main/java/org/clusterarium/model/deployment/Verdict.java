@@ -5,23 +5,23 @@ import org.clusterarium.model.deployment.CommandPolicy.ArgumentLimit;
 
 /** What a connection does with a command that a person typed. The console and {@code cluster call} have no other rule. */
 public enum Verdict {
-    /** It only reads. */
+    /** The command only reads. */
     SEND,
-    /** It changes a server or its data: the person must agree first. */
+    /** The command changes a server or its data: the user must confirm first. */
     ASK,
-    /** It would change a server or its data, and the connection is read-only. */
+    /** The command would change a server or its data, and the connection is read-only. */
     READ_ONLY,
-    /** It could drop all data, end the server, or keep it from its clients for long. */
+    /** The command could drop all data, stop the server, or block it for a long time. */
     DANGEROUS,
-    /** It is dangerous because of the number in it. */
+    /** The command is dangerous because a numeric argument exceeds its limit. */
     TOO_MUCH,
-    /** Its reply never ends. */
+    /** The command's reply never ends, as with MONITOR or SUBSCRIBE. */
     ENDLESS,
-    /** It waits until another client does something. */
+    /** The command blocks until another client does something. */
     WAITS,
-    /** It changes nothing but its connection, and each command has its own. */
+    /** The command only changes connection state. That is useless, because each command gets its own connection. */
     OWN_CONNECTION,
-    /** The server does not know it. */
+    /** The server does not know the command. */
     UNKNOWN;
 
     private static final Set<String> STREAMS = Set.of("MONITOR", "PSYNC", "SYNC");
@@ -56,7 +56,7 @@ public enum Verdict {
         return mode == ConnectionMode.OBSERVE ? READ_ONLY : ASK;
     }
 
-    /** XREAD only waits if it is told to. A script runs as long as it likes. */
+    /** Judges a read-only command. XREAD blocks only with BLOCK. A script can run for any length of time. */
     private static Verdict ofReading(ConnectionMode mode, NodeCommand command, Set<String> traits) {
         if (traits.contains("blocking") && command.positionOf("BLOCK", 1) > 0) {
             return WAITS;
@@ -71,7 +71,7 @@ public enum Verdict {
         return isState && !traits.contains("admin") && !traits.contains("blocking");
     }
 
-    /** Whether the command may leave, maybe after the person has agreed. */
+    /** Whether the command may be sent, possibly after the user confirms. */
     public boolean isPermitted() {
         return this == SEND || this == ASK;
     }

@@ -2,7 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 
-/** Why a master may refuse writes of clients, as far as INFO tells ({@code server.c}, processCommand). */
+/** Why a master may refuse writes of clients, according to INFO ({@code server.c}, processCommand). */
 public enum WriteObstacle {
     /** The last snapshot failed: MISCONF, unless {@code stop-writes-on-bgsave-error} is off or no snapshots are wanted. */
     SNAPSHOT,
@@ -14,13 +14,13 @@ public enum WriteObstacle {
     MEMORY,
     /** Clients that write wait until CLIENT PAUSE ends. */
     PAUSED,
-    /** Clients wait. CLIENT LIST tells whether they wait for data, as BLPOP does, or for the end of a pause, which older servers do not report. */
+    /** Clients are blocked. CLIENT LIST shows whether they wait for data, as in BLPOP, or for the end of a pause, which older servers do not report. */
     CLIENTS_WAIT,
     /** Nearly all connections of {@code maxclients} are taken; then new clients are refused. */
     CONNECTIONS,
-    /** It reads its data from disk, and answers everything else with LOADING. */
+    /** The server is loading its data from disk and replies with LOADING. */
     LOADING,
-    /** INFO is denied to this user: any of the others may be the case. */
+    /** INFO is denied to this user, so any other obstacle may apply. */
     UNTOLD,
     /** The last rewrite of the append-only file failed. Writes go on, but the file may be missing. */
     AOF_REWRITE,

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * What many simulated runs of the same blow had in common, and how they differed.
+ * Statistics over many simulated runs of the same fault.
  *
- * @param wanted number of runs that there shall be; fewer are there while it is being made
+ * @param wanted planned number of runs; there are fewer while the forecast is being computed
  * @param writesPerSecond of the real cluster
  * @param writeFactor real writes for each simulated one
  * @param runs in the order of their seeds
@@ -22,7 +22,7 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
         return runs.size() >= wanted;
     }
 
-    /** How long the shard that was worst off took no writes, in microseconds. */
+    /** The distribution of the longest write outage of each run, in microseconds. */
     public Spread outage() {
         return Spread.of(outages());
     }
@@ -31,7 +31,7 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
         return runs.stream().mapToLong(ForecastRun::longestMicros);
     }
 
-    /** Runs after which some slots still took no writes. */
+    /** Number of runs that ended with some slots still refusing writes. */
     public int notRecovered() {
         return (int) runs.stream().filter(run -> !run.isRecovered()).count();
     }
@@ -60,26 +60,26 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
                         .orElse(0);
     }
 
-    /** When it was agreed that a master has failed. */
+    /** Microseconds from the fault until the nodes agreed that a master has failed. */
     public Spread agreed() {
         return Spread.of(runs.stream().flatMapToLong(run -> run.agreedMicros().stream()));
     }
 
-    /** When the last replica was promoted. */
+    /** Microseconds from the fault until the last replica was promoted. */
     public Spread promoted() {
         return Spread.of(runs.stream().flatMapToLong(run -> run.promotedMicros().stream()));
     }
 
     /**
-     * Runs by the length of their outage.
+     * Returns a histogram of the runs by outage duration.
      *
-     * @param bars how many there shall be at most
+     * @param bars maximum number of bars
      */
     public Histogram histogram(int bars) {
         return Histogram.of(outages().toArray(), bars);
     }
 
-    /** The first run whose outage lies in a bar of the histogram; -1 if none does. */
+    /** Returns the seed of the first run whose outage falls into the given bar; -1 if there is none. */
     public long seedIn(Histogram histogram, int bar) {
         return runs.stream()
                 .filter(run -> run.longestMicros() / histogram.stretchMicros() == bar)

@@ -5,14 +5,14 @@ import java.util.OptionalLong;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What became of a cluster in one simulated run after something was taken from it. Times are microseconds since then.
+ * The result of one simulated run after a fault. Times are microseconds since the fault.
  *
- * @param seed with which the run can be had again
- * @param outages of the shards that took no writes for a while; the others are left out
- * @param agreedMicros when it was agreed first that a master has failed; empty if it never was
- * @param promotedMicros when the last replica took the place of a master; empty if none did
- * @param lostWrites acknowledged writes that were gone afterwards; empty if that could not be found out, because some slots were still without owner
- * @param isRecovered whether every shard took writes again when the run ended
+ * @param seed reproduces the run
+ * @param outages one for each shard that refused writes for a while
+ * @param agreedMicros when the nodes first agreed that a master has failed; empty if they never did
+ * @param promotedMicros when the last replica was promoted; empty if none was
+ * @param lostWrites acknowledged writes that were lost; empty if unknown, because some slots still had no owner
+ * @param isRecovered whether every shard accepted writes again when the run ended
  */
 public record ForecastRun(
         long seed,
@@ -22,9 +22,9 @@ public record ForecastRun(
         OptionalLong lostWrites,
         boolean isRecovered) {
     /**
-     * A shard without writes.
+     * A period in which a shard accepted no writes.
      *
-     * @param master that it had before
+     * @param master the shard's master before the fault
      */
     public record Outage(NodeAddress master, long micros) {}
 
@@ -32,7 +32,7 @@ public record ForecastRun(
         outages = List.copyOf(outages);
     }
 
-    /** The longest time in which some shard took no writes; 0 if all always did. */
+    /** The duration of the longest outage; 0 if there was none. */
     public long longestMicros() {
         return outages.stream().mapToLong(Outage::micros).max().orElse(0);
     }

@@ -2,7 +2,7 @@ package org.clusterarium.model.forecast;
 
 import java.util.Arrays;
 
-/** Numbers of runs by the length of their outage: the first bar is for those from 0 to a stretch, and so on. */
+/** Counts simulated runs by outage duration, in bars of equal width that start at 0. */
 public final class Histogram {
     private static final long[] ROUND = {1, 2, 5};
     private static final long SMALLEST_MICROS = 1_000;
@@ -15,7 +15,7 @@ public final class Histogram {
         this.bars = bars;
     }
 
-    /** @param most bars that there is room for */
+    /** @param most maximum number of bars */
     static Histogram of(long[] micros, int most) {
         long longest = Arrays.stream(micros).max().orElse(0);
         long stretch = roundAbove(longest / most);
@@ -26,7 +26,7 @@ public final class Histogram {
         return new Histogram(stretch, bars);
     }
 
-    /** The smallest of 1, 2, 5, 10, 20, 50 … milliseconds that is not below. */
+    /** Rounds up to 1, 2, 5, 10, 20, 50 … milliseconds. Argument and result are in microseconds. */
     static long roundAbove(long micros) {
         for (long power = SMALLEST_MICROS; ; power *= 10) {
             for (long digit : ROUND) {

@@ -3,11 +3,11 @@ package org.clusterarium.model.forecast;
 import java.util.stream.LongStream;
 
 /**
- * How values lie that were measured several times.
+ * Median, 95th percentile and maximum of repeated measurements.
  *
- * @param median half of them are not above it
- * @param most of a hundred, 95 are not above it
- * @param worst the largest
+ * @param median the 50th percentile
+ * @param most the 95th percentile
+ * @param worst the maximum
  */
 public record Spread(long median, long most, long worst) {
     public static final Spread NONE = new Spread(0, 0, 0);
@@ -15,13 +15,13 @@ public record Spread(long median, long most, long worst) {
     private static final double HALF = 0.5;
     private static final double P95 = 0.95;
 
-    /** All 0 for no values. */
+    /** Computes the spread of the values; all zeros if there are none. */
     public static Spread of(LongStream values) {
         long[] sorted = values.sorted().toArray();
         return sorted.length == 0 ? NONE : new Spread(at(sorted, HALF), at(sorted, P95), sorted[sorted.length - 1]);
     }
 
-    /** The smallest value that so large a part does not exceed. */
+    /** Returns the nearest-rank percentile for a fraction from 0 to 1. */
     private static long at(long[] sorted, double part) {
         return sorted[Math.max(0, (int) Math.ceil(part * sorted.length) - 1)];
     }

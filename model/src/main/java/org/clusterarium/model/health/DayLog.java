@@ -19,7 +19,7 @@ public final class DayLog {
     public static final int SLICES = 144;
 
     /**
-     * Ten minutes.
+     * Load and worst health state during ten minutes.
      *
      * @param startMicros a multiple of {@link #SLICE_MICROS}
      * @param commandsPerSecond on average; empty if it is unknown
@@ -54,7 +54,7 @@ public final class DayLog {
         return slices;
     }
 
-    /** Takes over recorded slices that this log lacks. */
+    /** Adds the recorded slices that this log lacks. */
     public void remember(List<Slice> recorded) {
         Map<Long, Slice> all = new TreeMap<>();
         recorded.forEach(slice -> all.put(slice.startMicros(), slice));
@@ -64,7 +64,7 @@ public final class DayLog {
         complete.addAll(all.values());
     }
 
-    /** Notes how the deployment is at a moment; moments come in order of time. */
+    /** Records the state and load at a moment. Calls must be in chronological order. */
     public void note(long nowMicros, HealthState state, OptionalDouble commandsPerSecond) {
         long start = nowMicros - Math.floorMod(nowMicros, SLICE_MICROS);
         if (start != startMicros) {
@@ -90,7 +90,7 @@ public final class DayLog {
         return new Slice(startMicros, count == 0 ? OptionalDouble.empty() : OptionalDouble.of(sum / count), worst);
     }
 
-    /** In order of time; slices without any news are missing. */
+    /** Returns the slices in chronological order. Slices without samples are missing. */
     public List<Slice> slices() {
         List<Slice> all = new ArrayList<>(complete);
         if (startMicros != 0) {

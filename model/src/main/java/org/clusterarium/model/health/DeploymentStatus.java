@@ -9,14 +9,14 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 
 /**
- * One of the deployments that are watched, as it was a moment ago.
+ * The latest status of one monitored deployment.
  *
- * @param sinceMicros since when it is in this state, as far as it was seen; by its own clock
- * @param snapshot that was judged
+ * @param sinceMicros when it entered this state, as far as observed; by the deployment's clock
+ * @param snapshot the snapshot that was judged
  * @param day the last 24 hours
- * @param incidents that this program has seen lately, the oldest first
+ * @param incidents recent incidents seen by this program, the oldest first
  * @param recorded incidents from the history, the oldest first: those of the last 24 hours, and at least the last one
- * @param masters the same for each master, under its own name, if Sentinels watch several; otherwise empty
+ * @param masters the status of each master, under its own name, if Sentinels monitor several; otherwise empty
  */
 public record DeploymentStatus(
         String name,
@@ -28,10 +28,10 @@ public record DeploymentStatus(
         List<Incident> incidents,
         List<Incident> recorded,
         List<DeploymentStatus> masters) {
-    /** Two processes that see the same incident differ by less in its start, in microseconds. */
+    /** Incidents seen by two processes count as the same if their starts differ by at most this many microseconds. */
     public static final long SAME_START_MICROS = 3_000_000;
 
-    /** The status of a deployment that has no parts. */
+    /** Creates a status without per-master statuses. */
     public DeploymentStatus(
             String name,
             HealthVerdict standing,
@@ -44,7 +44,7 @@ public record DeploymentStatus(
         this(name, standing, sinceMicros, snapshot, figures, day, incidents, recorded, List.of());
     }
 
-    /** What this program has seen or the history knows, each once; the oldest first. */
+    /** Returns observed and recorded incidents without duplicates, the oldest first. */
     public List<Incident> knownIncidents() {
         Stream<Incident> others = recorded.stream()
                 .filter(one -> incidents.stream()
@@ -54,7 +54,7 @@ public record DeploymentStatus(
                 .toList();
     }
 
-    /** Also one that was recorded before this program started; empty if none is known. */
+    /** Returns the latest incident, even if it was recorded before this program started; empty if none is known. */
     public Optional<Incident> lastIncident() {
         return knownIncidents().reversed().stream().findFirst();
     }

@@ -30,17 +30,17 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What was found out about a deployment.
+ * The result of checking a deployment: the findings and the data behind them.
  *
  * @param timeMicros of the observation, by the clock of the deployment
  * @param observation empty if no server answers
  * @param findings the worst first, otherwise in the order of the check
- * @param past when findings were seen last that are not there at this moment
+ * @param past when each recent finding that no longer applies was last seen
  * @param repair what a plan could repair; empty where the keys in question were not counted
- * @param troubles of nodes that did not answer, or not all
- * @param isWatched whether Sentinels watch the masters
- * @param unsettled areas that the operation under way changes for a while: there is no verdict on them
- * @param hasOwnViews false if one picture stands for the views of all nodes: then it is unknown whether they agreed
+ * @param troubles of nodes that answered only in part or not at all
+ * @param isWatched whether Sentinels monitor the masters
+ * @param unsettled areas that the running operation changes temporarily; they get no verdict
+ * @param hasOwnViews false if one topology stands in for the views of all nodes: then it is unknown whether they agreed
  */
 public record Diagnosis(
         long timeMicros,
@@ -62,12 +62,12 @@ public record Diagnosis(
         unsettled = Set.copyOf(unsettled);
     }
 
-    /** What the servers say together; empty if none answers. */
+    /** Returns the topology merged from the views of all servers; empty if none answers. */
     public ClusterTopology merged() {
         return observation.map(known -> MergedView.of(known.views())).orElse(ClusterTopology.EMPTY);
     }
 
-    /** Returns a copy without what the operation under way does, and without a repair, which would get in its way. */
+    /** Returns a copy without the findings that the running operation causes, and without a repair, which would interfere with it. */
     public Diagnosis during(OperationState operation) {
         OwnDoing doing = OwnDoing.of(operation);
         ClusterTopology merged = merged();
@@ -93,7 +93,7 @@ public record Diagnosis(
                 hasOwnViews);
     }
 
-    /** Whether the look was close enough to see this area. */
+    /** Whether the observation has the data needed to check this area. */
     public boolean covers(Area area) {
         return observation.filter(known -> covers(known, area)).isPresent();
     }
@@ -101,7 +101,7 @@ public record Diagnosis(
     private boolean covers(ClusterObservation known, Area area) {
         return switch (area) {
             case EPOCHS -> !known.currentEpochs().isEmpty();
-            // without the right to ask, nodes tell nothing
+            // without permission, nodes return no configuration
             case CONFIGURATION ->
                 !known.configuration().isEmpty()
                         && known.configuration().values().stream().noneMatch(Map::isEmpty);
@@ -117,11 +117,11 @@ public record Diagnosis(
     }
 
     /**
-     * What an operation under way does to a cluster on purpose, and for a while only.
+     * The intended, temporary effects of a running operation on a cluster.
      *
-     * @param moved slots that it moves
-     * @param away nodes that a person works on, or that are on their way back or into another role
-     * @param maintains whether masters leave their hosts, and come back
+     * @param moved slots that the operation moves
+     * @param away nodes that are under manual maintenance, rejoining, or changing their role
+     * @param maintains whether this is a maintenance plan, in which masters leave their hosts and come back
      */
     private record OwnDoing(SlotSet moved, Set<NodeId> away, boolean maintains) {
         static OwnDoing of(OperationState operation) {
@@ -141,7 +141,7 @@ public record Diagnosis(
             return new OwnDoing(plan.movedSlots(), away, plan.kind() == PlanKind.MAINTENANCE);
         }
 
-        /** Whether a finding is its doing. Slots without a server never are. */
+        /** Whether the operation causes this finding. Unserved slots are never attributed to it. */
         boolean explains(Finding finding, ClusterTopology cluster) {
             return switch (finding) {
                 case SlotFinding.OfOpenSlot f -> moved.contains(f.slot().slot());

@@ -13,14 +13,14 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
 
 /**
- * The figures of a deployment in a few numbers.
+ * Key figures of a deployment: nodes, memory, load and version.
  *
  * @param nodesUp nodes that answer
  * @param nodes all that belong to the deployment
- * @param freeBytes memory that the masters may still use; empty if one of them has no {@code maxmemory}, or does not tell it
- * @param limitBytes the sum of the {@code maxmemory} of the masters; empty as {@code freeBytes}
- * @param commandsPerSecond of clients, at all masters together; empty if no master tells it
- * @param version product and number of the oldest node that tells it; empty if none does
+ * @param freeBytes memory that the masters may still use; empty if one of them has no {@code maxmemory}, or does not report it
+ * @param limitBytes the sum of the {@code maxmemory} of the masters; empty if {@code freeBytes} is
+ * @param commandsPerSecond of clients, at all masters together; empty if no master reports it
+ * @param version the oldest product version that a node reports; empty if none does
  */
 public record Figures(
         int nodesUp,
@@ -30,7 +30,7 @@ public record Figures(
         OptionalDouble commandsPerSecond,
         String version) {
 
-    /** @param servers what a close look found; empty before the first */
+    /** @param servers the observation of the latest survey; empty before the first */
     public static Figures of(DeploymentSnapshot now, Optional<ClusterObservation> servers) {
         List<ClusterNode> masters = now.topology().masters().stream()
                 .filter(now.topology()::isServing)

@@ -38,15 +38,15 @@ public final class HealthEvidence {
     boolean wantsAdvice;
 
     /**
-     * What only a program knows that polls all the time.
+     * Evidence that only continuous polling provides.
      *
-     * @param isOnePicture whether a recording has one picture in place of the view of each node
+     * @param isOnePicture whether a recording has a single topology in place of the view of each node
      */
     record Polled(DeploymentSnapshot now, Timeline timeline, boolean isOnePicture) {}
 
     /**
-     * @param servers what the servers say; empty if none answers
-     * @param sentinels what the Sentinels say; empty if there are none
+     * @param servers what the servers report; empty if none answers
+     * @param sentinels what the Sentinels report; empty if there are none
      */
     public HealthEvidence(Optional<ClusterObservation> servers, SentinelReports sentinels) {
         this.servers = servers;
@@ -66,9 +66,9 @@ public final class HealthEvidence {
     }
 
     /**
-     * Adds why servers could not be asked.
+     * Adds the reasons why servers could not be queried.
      *
-     * @param reachedBy the addresses at which the servers are reached, as the troubles name them
+     * @param reachedBy the addresses at which the servers are reached, as used in the troubles
      */
     public HealthEvidence withTroubles(List<Trouble> all, AddressMap reachedBy) {
         troubles = List.copyOf(all);

@@ -30,15 +30,15 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * Judges one deployment again and again. Each snapshot is judged together with the latest close look at the servers, which tells their settings. The page
- * of a deployment, the list of all deployments and notifications use the same judge. Pure; not thread-safe.
+ * Evaluates the health of one deployment continuously. Each snapshot is judged together with the latest survey, which provides the servers' settings. The page of a
+ * deployment, the list of all deployments and notifications use the same judge. Pure; not thread-safe.
  */
 public final class HealthJudge {
     /** A survey that is older than this says nothing about the progress of a full sync. */
     private static final long MAX_SURVEY_GAP_MICROS = 20_000_000;
 
     /**
-     * @param then what was shown when the survey began
+     * @param then the snapshot shown when the survey began
      * @param earlier the survey before it, if that was recent
      */
     private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
@@ -59,7 +59,7 @@ public final class HealthJudge {
         look = Optional.empty();
     }
 
-    /** The latest survey, whether it still fits or not. */
+    /** The latest survey, even if it is outdated. */
     public Optional<SurveyResult> latest() {
         return look.map(Surveyed::found);
     }
@@ -70,10 +70,10 @@ public final class HealthJudge {
     }
 
     /**
-     * All that is found out about a deployment at a moment.
+     * Checks a deployment at one moment and returns all findings.
      *
      * @param deployment that the snapshot shows
-     * @param isPresent whether the snapshot shows the present: close looks and connections tell nothing about the past
+     * @param isPresent whether the snapshot shows the present: surveys and connection errors do not apply to the past
      * @param slow nodes that were slow within the last minute
      */
     public Diagnosis diagnose(
@@ -82,20 +82,20 @@ public final class HealthJudge {
     }
 
     /**
-     * That a node was slow.
+     * A record of a node being slow.
      *
-     * @param lastMicros when that was seen last, by the clock of the deployment
-     * @param micros how long its slow answers or commands took
+     * @param lastMicros when it was last slow, by the clock of the deployment
+     * @param micros how long its slow replies or commands took
      */
     public record Slowness(long lastMicros, long micros) {}
 
-    /** A moment that was checked. */
+    /** The result of the expensive checks of one snapshot, ready to become a diagnosis. */
     public interface Checked {
-        /** The rest of {@link HealthJudge#diagnose}, on the judge's thread. */
+        /** Runs the rest of {@link HealthJudge#diagnose}. Call it on the judge's thread. */
         Diagnosis diagnose(Map<NodeId, Slowness> slow);
     }
 
-    /** The part of {@link #diagnose} that takes long in a large cluster. Any thread may get it. */
+    /** Returns the part of {@link #diagnose} that is slow in a large cluster. The supplier may be called on any thread. */
     public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
         Optional<Surveyed> last = look.filter(one -> isPresent);
         return () -> check(shown, deployment, isPresent, last);
@@ -148,7 +148,7 @@ public final class HealthJudge {
         };
     }
 
-    /** Only a close look tries what servers would answer to orders of Sentinels. */
+    /** Adds the survey's trials to the snapshot. Only a survey tests how servers would reply to commands from Sentinels. */
     private static DeploymentSnapshot withTrials(DeploymentSnapshot shown, Surveyed last) {
         SentinelReports tried = last.found().survey().picture().watching().reports();
         SentinelReports now = shown.sentinels();
@@ -156,7 +156,7 @@ public final class HealthJudge {
     }
 
     /**
-     * The state that follows from a diagnosis.
+     * Derives the health verdict from a diagnosis.
      *
      * @param underWay the operation that changes the deployment, if there is one
      */
@@ -184,7 +184,7 @@ public final class HealthJudge {
                         : OptionalLong.empty());
     }
 
-    /** Remembers for a minute what comes and goes by its nature: a finding that vanishes after a second is read by no one. */
+    /** Keeps transient findings (replica lag) for a minute, so that users have time to read them. */
     static final class RecentFindings {
         private static final long REMEMBER_MICROS = 60_000_000;
 
@@ -193,11 +193,11 @@ public final class HealthJudge {
         private final Map<List<NodeId>, LastSeen> lags = new LinkedHashMap<>();
 
         /**
-         * Adds what was found within the last minute.
+         * Adds the findings of the last minute to the list.
          *
-         * @param findings of now
-         * @param now without whose replicas their lag is forgotten
-         * @return when each of those that were added was seen last
+         * @param findings the current findings; modified
+         * @param now the current topology; the lag of a replica that no longer follows the same master is forgotten
+         * @return when each added finding was last seen
          */
         Map<Finding, Long> with(List<Finding> findings, ClusterTopology now, long nowMicros) {
             lags.values()

@@ -73,7 +73,7 @@ public final class HealthRules {
 
     private static Finding refined(Finding finding, HealthEvidence.Polled polled) {
         return switch (finding) {
-            // one picture does not tell who reported a failure
+            // a single topology does not show which nodes reported a failure
             case MembershipFinding.NodeFailed down
             when polled.isOnePicture() -> new MembershipFinding.NodeFailed(down.node(), List.of());
             // a master that has restarted does not remember its replica, and a replay has no survey
@@ -81,14 +81,14 @@ public final class HealthRules {
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
                 new ReplicationFinding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
-            // the last survey is seconds old, and the picture counts the silence itself
+            // the last survey is seconds old, and the display computes the duration of the silence itself
             case MembershipFinding.MasterSilent silent ->
                 new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
             default -> finding;
         };
     }
 
-    /** A lab knows of its cut before its nodes do. They then call nodes down that are only on the other side. */
+    /** Reports a lab's network partition before its nodes notice it. Drops failure findings about nodes that are merely on the other side. */
     private static void addCut(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {

@@ -5,9 +5,9 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 
 /**
- * How a deployment is at the moment shown, and why.
+ * The health of a deployment at the moment shown, with its reasons.
  *
- * @param allowance what the user has decided about it
+ * @param allowance the risks that the user has accepted, and planned maintenance
  * @param isOperating whether an operation of this program is under way
  * @param silentSince when the last answer came, by the clock of the deployment; empty while servers answer
  */

@@ -22,12 +22,12 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The share that one of several masters of the same Sentinels has in a deployment. A finding concerns the masters that it names, and those whose servers it
- * names. A finding that names neither, such as one about a Sentinel, concerns all masters.
+ * Narrows snapshots, verdicts and incidents to one of several masters that the same Sentinels monitor. A finding concerns the masters that it names, and those whose
+ * servers it names. A finding that names neither, such as one about a Sentinel, concerns all masters.
  */
 public final class MasterScope {
     private final String name;
-    /** The name, and the ids of the servers. */
+    /** This master's name and the ids of its servers. */
     private final Set<Object> own;
     /** The names and server ids of all masters. */
     private final Set<Object> all;
@@ -38,7 +38,7 @@ public final class MasterScope {
         this.all = all;
     }
 
-    /** In order of name; none if Sentinels watch fewer than two masters. */
+    /** Returns one scope per master, sorted by name; none if Sentinels monitor fewer than two masters. */
     public static List<MasterScope> of(DeploymentSnapshot now) {
         if (now.sentinels().masterNames().size() < 2) {
             return List.of();
@@ -54,7 +54,7 @@ public final class MasterScope {
                 .toList();
     }
 
-    /** As the Sentinels call the master. */
+    /** The name under which the Sentinels know the master. */
     public String name() {
         return name;
     }
@@ -75,7 +75,7 @@ public final class MasterScope {
                 now.probe());
     }
 
-    /** How this master is. */
+    /** Returns the verdict for this master alone. */
     HealthVerdict narrow(HealthVerdict whole, long nowMicros) {
         List<Finding> findings = Stream.concat(whole.health().findings().stream(), whole.health().accepted().stream())
                 .filter(this::isConcernedBy)
@@ -97,7 +97,7 @@ public final class MasterScope {
                 whole.silentSince());
     }
 
-    /** Those that concern this master, without the facts about other masters. Each keeps its start, which identifies it. */
+    /** Returns the incidents that concern this master, without the facts about other masters. Each keeps its start, which identifies it. */
     public List<Incident> narrow(List<Incident> incidents) {
         return incidents.stream().flatMap(one -> narrow(one).stream()).toList();
     }
@@ -121,7 +121,7 @@ public final class MasterScope {
                 incident.addresses()));
     }
 
-    /** Refused writes name no master, but they begin in the moment in which it was lost. */
+    /** Whether this master was lost at that time. A WritesRefused fact names no master, so it is matched by time. */
     private boolean hasLostMasterAt(Incident incident, long micros) {
         return incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.MasterFailed || fact instanceof IncidentFact.CutOff)

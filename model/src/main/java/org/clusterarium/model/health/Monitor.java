@@ -26,7 +26,7 @@ public final class Monitor {
     /** The pause while something is wrong, in microseconds. It doubles while a risk stays as it is. */
     public static final long TROUBLE_PAUSE_MICROS = 5_000_000;
 
-    /** The pause while all is well, in microseconds. Settings change without a sign. */
+    /** The pause while all is well, in microseconds. Surveys continue because settings can change unnoticed. */
     public static final long CALM_PAUSE_MICROS = 60_000_000;
 
     /** A user who has repaired a setting waits no longer than this for the finding to go. */
@@ -50,11 +50,11 @@ public final class Monitor {
         this.deployment = deployment;
         this.analysis = analysis;
         shared = deployment.surveys().orElseGet(SharedSurveys::new);
-        // a survey that has ended may be a minute old
+        // skip a finished survey: it may be a minute old
         followed = shared.latest().filter(run -> run.result().isDone());
     }
 
-    /** Judges snapshots together with the latest survey. */
+    /** Returns the judge, which evaluates snapshots together with the latest survey. */
     public HealthJudge judge() {
         return judge;
     }

@@ -7,10 +7,10 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 
 /**
- * News of a deployment that is worth interrupting a person for.
+ * A notification about a deployment's health, important enough to interrupt the user.
  *
  * @param deployment its name
- * @param state the one to announce: the worst of an outage, otherwise the present one
+ * @param state the state to announce: OUTAGE if the incident was one, otherwise the current state
  */
 public record Notification(Kind kind, String deployment, HealthState state, Incident incident) {
     /** Why it is sent. */

@@ -8,8 +8,8 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 
 /**
- * Decides when to notify: once when an incident begins, and once when it ends. The only exception is an incident that becomes an outage after it was
- * announced as less. Nothing new is announced during maintenance. Pure; not thread-safe.
+ * Decides when to notify: once when an incident begins, and once when it ends. The only exception is an incident that becomes an outage after it was announced as
+ * less severe. Nothing new is announced during maintenance. Pure; not thread-safe.
  */
 public final class NotificationPolicy {
     /** A risk that passes sooner is recorded, but not announced. */
@@ -21,7 +21,7 @@ public final class NotificationPolicy {
 
     private final Map<Key, HealthState> announced = new HashMap<>();
 
-    /** What to send now. Statuses of each deployment come in order of time. */
+    /** Returns the notifications that are due now. The statuses of each deployment must come in chronological order. */
     public List<Notification> next(DeploymentStatus now) {
         List<Notification> due = new ArrayList<>();
         for (Incident incident : now.incidents()) {

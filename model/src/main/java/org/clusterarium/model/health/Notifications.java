@@ -3,10 +3,10 @@ package org.clusterarium.model.health;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Port to where notifications go. Safe to call from any thread; nothing blocks. */
+/** Port for configuring and testing notification channels. Safe to call from any thread; nothing blocks. */
 public interface Notifications {
     /**
-     * The ways on which notifications are sent.
+     * The channels on which notifications are sent.
      *
      * @param desktop whether the desktop shows them
      * @param webhook HTTP or HTTPS address that gets them as JSON; empty for none. It often contains a token, so it is never printed
@@ -28,9 +28,9 @@ public interface Notifications {
 
     Channels channels();
 
-    /** Uses these from now on, and remembers them. */
+    /** Switches to these channels and saves them. */
     void use(Channels channels);
 
-    /** Sends a test once on each way. Never fails: the result says what went wrong, and is empty if all arrived. */
+    /** Sends one test notification on each channel. Never fails: the result lists the errors, and is empty if all arrived. */
     CompletionStage<List<String>> test(Channels channels);
 }

@@ -12,16 +12,16 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * What the history knows of a deployment from before this program watched it, or from a time in which its computer slept.
+ * The last day of a deployment, read from the history. It covers time before this program monitored it, or while the computer slept.
  *
  * @param slices of the last 24 hours, in order of time
  * @param incidents of these hours, or else the last one of the year; the oldest first
- * @param masters the same for each master by its name, if Sentinels watch several
+ * @param masters the recorded day of each master by its name, if Sentinels monitor several
  */
 public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, Map<String, RecordedDay> masters) {
     public static final RecordedDay NONE = new RecordedDay(List.of(), List.of(), Map.of());
 
-    /** Reads the history: not for the thread that draws. */
+    /** Reads the last day from the history. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, DeploymentSnapshot now) throws IOException {
         long to = end(now.timeMicros());
         List<Incident> incidents = history.incidents(name, 0, now.timeMicros());
@@ -33,7 +33,7 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
         return of(now, commands, incidents, masters);
     }
 
-    /** What is known before any server has answered: the slices count the commands of replicas, too. Reads the history: not for the thread that draws. */
+    /** Reads the last day before any server has answered, so the slices include the commands of replicas. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, long nowMicros) throws IOException {
         long to = end(nowMicros);
         return of(
@@ -66,7 +66,7 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
     private static List<Incident> recent(List<Incident> incidents, long toMicros) {
         return incidents.reversed().stream()
                 .filter(one -> one.endMicros().orElse(toMicros) >= start(toMicros) || one.equals(incidents.getFirst()))
-                // this program knows by itself what still lasts
+                // this program detects ongoing incidents itself
                 .map(one -> one.endMicros().isEmpty() ? one.interrupted(0) : one)
                 .toList();
     }

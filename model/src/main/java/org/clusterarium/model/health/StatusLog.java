@@ -10,7 +10,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 
-/** Makes the status of a deployment, and remembers since when it is in its state and how its day was. Pure; not thread-safe. */
+/** Builds the status of a deployment. Tracks when its state last changed, and its last 24 hours. Pure; not thread-safe. */
 public final class StatusLog {
     private static final Set<HealthState> UNTROUBLED = Set.of(HealthState.HEALTHY, HealthState.UNKNOWN);
 
@@ -23,7 +23,7 @@ public final class StatusLog {
     private long sinceMicros;
     private List<Incident> recorded = List.of();
 
-    /** Takes over what the history knows. */
+    /** Adds the slices and incidents recorded in the history. */
     public void remember(RecordedDay past) {
         day.remember(past.slices());
         recorded = past.incidents();
@@ -31,10 +31,10 @@ public final class StatusLog {
     }
 
     /**
-     * Notes how the deployment is at a moment; moments come in order of time.
+     * Records the deployment's health at a moment and returns its status. Calls must be in chronological order.
      *
-     * @param servers what a close look found; empty before the first
-     * @param incidents that this program has seen lately, the oldest first
+     * @param servers the observation of the latest survey; empty before the first
+     * @param incidents recent incidents seen by this program, the oldest first
      */
     public DeploymentStatus note(
             String name,

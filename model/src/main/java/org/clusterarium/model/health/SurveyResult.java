@@ -14,17 +14,17 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * A close look at a deployment, and what follows from it alone. Making one takes a while for hundreds of nodes.
+ * A survey of a deployment, with the stray keys and the repair plan derived from it. Computing one takes a while for hundreds of nodes.
  *
- * @param strayKeys keys that are not where clients look for them; what an earlier look found if this one has not counted keys
+ * @param strayKeys keys that are not where clients look for them; taken from an earlier survey if this one has not counted keys
  * @param repair what a plan could repair; empty outside a cluster
  */
 public record SurveyResult(
         ClusterSurvey survey, boolean hasCountedKeys, List<Finding> strayKeys, Optional<Repair> repair) {
-    /** A plan and the look at the cluster that it was made from. */
+    /** A repair plan and the survey that it is based on. */
     public record Repair(FixPlan fix, ClusterSurvey survey) {}
 
-    /** @param before keys that an earlier look found, for a look that has not counted any */
+    /** @param before stray keys from an earlier survey, used if this one has not counted keys */
     public static SurveyResult of(ClusterSurvey survey, boolean hasCountedKeys, List<Finding> before) {
         if (!survey.picture().topology().has(Capability.SLOTS)) {
             return new SurveyResult(survey, hasCountedKeys, List.of(), Optional.empty());
@@ -42,7 +42,7 @@ public record SurveyResult(
         return new SurveyResult(survey, false, List.of(), Optional.empty());
     }
 
-    /** Whether a new look would be likely to find the same: equal views are the same objects in the live timeline. */
+    /** Whether a new survey would probably find the same. Views are compared by identity, because the live timeline shares equal views. */
     public static boolean isAlike(DeploymentSnapshot before, DeploymentSnapshot now) {
         if (!before.views().keySet().equals(now.views().keySet())) {
             return false;

@@ -16,14 +16,14 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShardNumbering;
 
 /**
- * A figure of each server over a period, ready to be drawn.
+ * The values of one metric for each server over a period, ready to be drawn.
  *
  * @param lines by shard, each master before its replicas; servers that left come last
  */
 public record Chart(Period period, Metric metric, List<Line> lines) {
     /** More points than this do not show more. */
     private static final int MAX_COLUMNS = 720;
-    /** The most points of all lines together: more take too long to draw. Each line keeps some all the same. */
+    /** Maximum points of all lines together: more take too long to draw. Each line still keeps a minimum number of columns. */
     private static final int MAX_POINTS = 12_000;
 
     private static final int MIN_COLUMNS = 120;
@@ -34,7 +34,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
      * @param isMaster at the end of the period
      */
     public record Line(NodeId node, Optional<NodeAddress> address, int shard, boolean isMaster, Series series) {
-        /** Its address, or the beginning of its id. */
+        /** The server's address, or its short id if the address is unknown. */
         public String name() {
             return address.map(NodeAddress::hostAndPort).orElse(node.shortForm());
         }
@@ -45,7 +45,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
     }
 
     /**
-     * Reads the history: not for the thread that draws.
+     * Reads a chart from the history. Do not call it on the UI thread.
      *
      * @param present names the servers if the history has no topology
      */
@@ -80,7 +80,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
         return new Chart(period, metric, lines);
     }
 
-    /** Columns of half a day would turn day and night into a zigzag, so long ones are whole days. */
+    /** Returns the duration of a column. Long ones are rounded up to whole days, because half days would turn day and night into a zigzag. */
     private static long columnMicros(Period period, int lines) {
         long micros = Math.max(1, period.spanMicros() / Math.clamp(MAX_POINTS / lines, MIN_COLUMNS, MAX_COLUMNS));
         return micros < Period.DAY / 4 ? micros : Math.ceilDiv(micros, Period.DAY) * Period.DAY;
@@ -91,12 +91,12 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
         return new Chart(period, metric, lines.stream().filter(isShown).toList());
     }
 
-    /** The highest figure, at least 0. */
+    /** The highest value of all lines, at least 0. */
     public long maximum() {
         return lines.stream().mapToLong(line -> line.series().maximum()).max().orElse(0);
     }
 
-    /** How many microseconds of the period have figures. */
+    /** How many microseconds of the period have recorded values. */
     public long recordedMicros() {
         return Series.recordedMicros(lines.stream().map(Line::series).toList(), period);
     }

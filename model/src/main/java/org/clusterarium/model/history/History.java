@@ -9,23 +9,23 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * What was recorded of deployments: figures of each server for a year, incidents and changes of the topology. Deployments are known by the name of their
- * connection. All times are microseconds of Unix time, and periods are {@code from <= time < to}. Reads a file: not for the thread that draws.
+ * Read access to the recorded history of deployments: a year of metrics per server, incidents and topology changes. Deployments are identified by the name of their
+ * connection. All times are microseconds of Unix time, and periods are {@code from <= time < to}. Reads a file: do not call it on the UI thread.
  */
 public interface History {
-    /** Names of all deployments that have a past, in alphabetical order. */
+    /** Names of all deployments that have a history, in alphabetical order. */
     List<String> deployments() throws IOException;
 
     /**
-     * A figure of each server, in order of time. For a period of at most two days there is a point for each minute, as long as minutes are kept (a week),
-     * otherwise one for each hour.
+     * Returns one metric of each server in chronological order. Periods of up to two days have a point per minute while minutes are kept (a week); others have one
+     * per hour.
      *
-     * @return by server; those without a point are missing
+     * @return points by server; servers without points are missing
      */
     Map<NodeId, List<Point>> points(String deployment, Metric metric, long fromMicros, long toMicros)
             throws IOException;
 
-    /** The points of one figure of one server, in order of time. */
+    /** Returns one metric of one server in chronological order. */
     List<Point> points(String deployment, NodeId node, Metric metric, long fromMicros, long toMicros)
             throws IOException;
 
@@ -35,7 +35,7 @@ public interface History {
     /** How the deployment looked at a moment, without the views of single nodes. Empty if nothing had been recorded by then. */
     Optional<DeploymentSnapshot> snapshotAt(String deployment, long timeMicros) throws IOException;
 
-    /** The keys in each range of slots, hour by hour, in order of time. None outside a cluster, and from a source that keeps none. */
+    /** Returns hourly key counts per slot range in chronological order. Empty outside a cluster, or if the source does not store them. */
     default List<SlotSample> slots(String deployment, long fromMicros, long toMicros) throws IOException {
         return List.of();
     }

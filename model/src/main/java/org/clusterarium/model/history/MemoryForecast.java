@@ -18,12 +18,12 @@ import org.clusterarium.model.topology.NodeId;
  * (the Theil–Sen estimator), so one import is no trend either. The quartiles of these slopes give the earliest and the latest day.
  */
 public sealed interface MemoryForecast {
-    /** So many days are looked at. */
+    /** Number of past days that the forecast uses. */
     int DAYS = 14;
-    /** Fewer show no trend. */
+    /** Minimum number of days needed to detect a trend. */
     int MIN_DAYS = 4;
 
-    /** @param days that have enough figures, fewer than {@link #MIN_DAYS} */
+    /** @param days that have enough data, fewer than {@link #MIN_DAYS} */
     record TooEarly(int days) implements MemoryForecast {}
 
     /** No master grew on most of the days. */
@@ -36,11 +36,11 @@ public sealed interface MemoryForecast {
     record Unlimited(NodeId master, long bytesPerDay, int days) implements MemoryForecast {}
 
     /**
-     * This master will reach its limit first.
+     * The named master will be the first to reach its limit.
      *
      * @param days that were observed
-     * @param left days until then
-     * @param withAnotherMaster the same if a new master took an equal share of the slots of each; empty outside a cluster
+     * @param left days until it reaches the limit
+     * @param withAnotherMaster days left if a new master took an equal share of slots from each master; empty outside a cluster
      */
     record Filling(
             NodeId master,
@@ -50,7 +50,7 @@ public sealed interface MemoryForecast {
             DaysLeft left,
             Optional<DaysLeft> withAnotherMaster)
             implements MemoryForecast {
-        /** A trend says nothing about the time after so many days. */
+        /** How many days ahead the trend is meaningful: ten times the observed days. */
         public int horizonDays() {
             return 10 * days;
         }
@@ -105,7 +105,7 @@ public sealed interface MemoryForecast {
                 filling, Comparator.comparingDouble(trend -> trend.left(share).likely()));
     }
 
-    /** The forecast for the masters of a topology. Reads the history: not for the thread that draws. */
+    /** Computes the forecast for the masters of a topology. Reads the history: do not call it on the UI thread. */
     static MemoryForecast read(History history, String deployment, ClusterTopology topology, long nowMicros)
             throws IOException {
         List<Master> masters = new ArrayList<>();

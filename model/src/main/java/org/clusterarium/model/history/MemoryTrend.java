@@ -13,19 +13,19 @@ import org.clusterarium.model.topology.NodeId;
 final class MemoryTrend {
     /** A day with fewer recorded hours may have missed its peak. */
     private static final int MIN_HOURS = 6;
-    /** A server that evicts keys stays just below its limit. */
+    /** Share of the limit at which a master counts as full. A server that evicts keys stays just below its limit. */
     private static final double FULL = 0.99;
     /** Less growth in a day, as a share of the memory, is the noise of buffers. */
     private static final double MIN_GROWTH = 0.0005;
 
     private final MemoryForecast.Master master;
-    /** By days before now. */
+    /** Peak memory of each day, keyed by the number of days before now. */
     private final NavigableMap<Long, Long> peaks = new TreeMap<>();
-    /** In bytes per day, ascending. */
+    /** Slopes between all pairs of days, in bytes per day, ascending. */
     private final List<Double> slopes = new ArrayList<>();
 
     private final long latestPeak;
-    /** How far memory is now below the lowest figure of the day before: keys were deleted, or slots moved away. */
+    /** How far memory is now below the lowest value of the day before: keys were deleted, or slots moved away. */
     private final long drop;
 
     MemoryTrend(MemoryForecast.Master master, long nowMicros) {
@@ -70,7 +70,7 @@ final class MemoryTrend {
         return peaks.size();
     }
 
-    /** A peak alone may have been above a limit that is gone, or before keys were deleted. */
+    /** Whether the latest point is at the limit. The day's peak is not enough: the limit may have changed, or keys may have been deleted since. */
     boolean isFull() {
         return limitBytes() > 0 && latestPeak > 0 && master.memory().getLast().maximum() >= FULL * limitBytes();
     }
@@ -90,7 +90,7 @@ final class MemoryTrend {
         return new MemoryForecast.DaysLeft(free / slope(0.75), free / slope(0.5), free / slope(0.25));
     }
 
-    /** The peak of today, also if today was recorded only in part. */
+    /** Estimates today's peak in bytes, even if today was recorded only in part. */
     private double level() {
         return Math.max(latestPeak, peaks.firstEntry().getValue() + peaks.firstKey() * slope(0.5)) - drop;
     }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import org.clusterarium.model.parse.InfoReply;
 
-/** A figure of a server that the history keeps, read from INFO. New ones go to the end, because files store the position. */
+/** A server metric that the history keeps, read from INFO. New ones go to the end, because files store the position. */
 public enum Metric {
     MEMORY(Unit.BYTES, false, "used_memory"),
-    /** 0 if there is no limit. */
+    /** The maxmemory setting; 0 if there is no limit. */
     MEMORY_LIMIT(Unit.BYTES, false, "maxmemory"),
     RESIDENT_MEMORY(Unit.BYTES, false, "used_memory_rss"),
     COMMANDS(Unit.PER_SECOND, true, "total_commands_processed"),
-    /** Connected ones, without replicas. */
+    /** Connected clients, without replicas. */
     CLIENTS(Unit.COUNT, false, "connected_clients"),
     BLOCKED_CLIENTS(Unit.COUNT, false, "blocked_clients"),
-    /** In all databases. */
+    /** Keys in all databases. */
     KEYS(Unit.COUNT, false),
     EXPIRED_KEYS(Unit.PER_SECOND, true, "expired_keys"),
     EVICTED_KEYS(Unit.PER_SECOND, true, "evicted_keys"),
@@ -24,14 +24,14 @@ public enum Metric {
     MISSES(Unit.PER_SECOND, true, "keyspace_misses"),
     RECEIVED(Unit.BYTES_PER_SECOND, true, "total_net_input_bytes"),
     SENT(Unit.BYTES_PER_SECOND, true, "total_net_output_bytes"),
-    /** Time of the server's threads. */
+    /** CPU time of the server's threads. */
     PROCESSOR(Unit.MICROS_PER_SECOND, true, "used_cpu_user", "used_cpu_sys"),
     /** Changes since the last snapshot on disk. */
     UNSAVED_CHANGES(Unit.COUNT, false, "rdb_changes_since_last_save"),
     REPLICAS(Unit.COUNT, false, "connected_slaves"),
-    /** What a master tells its replicas. */
+    /** Throughput of the replication stream. */
     REPLICATED(Unit.BYTES_PER_SECOND, true, "master_repl_offset"),
-    /** Seconds since a replica heard from its master; -1 while it never did. */
+    /** Seconds since a replica last received data from its master; -1 if it never has. */
     MASTER_SILENCE(Unit.SECONDS, false, "master_last_io_seconds_ago"),
     /** Error replies; servers count them since redis 6.2. */
     ERRORS(Unit.PER_SECOND, true, "total_error_replies"),
@@ -43,14 +43,14 @@ public enum Metric {
     private final boolean isCounter;
     private final List<String> fields;
 
-    /** What a figure counts. All are whole numbers. */
+    /** The unit of a metric. All values are whole numbers. */
     public enum Unit {
         COUNT,
         BYTES,
         SECONDS,
         PER_SECOND,
         BYTES_PER_SECOND,
-        /** A million is one core. */
+        /** CPU microseconds per second; a million is one full core. */
         MICROS_PER_SECOND
     }
 
@@ -64,12 +64,12 @@ public enum Metric {
         return unit;
     }
 
-    /** Whether servers tell a sum since their start, of which the history keeps the growth per second. */
+    /** Whether servers report a total since their start. The history stores its growth per second. */
     public boolean isCounter() {
         return isCounter;
     }
 
-    /** What a server says now. Counters grow since its start, and their fields may be times in seconds. What it does not tell is missing. */
+    /** Extracts raw readings from an INFO reply. Counters are totals since the server started; times are in seconds. Unreported metrics are missing. */
     public static Map<Metric, Double> read(InfoReply info) {
         Map<Metric, Double> readings = new EnumMap<>(Metric.class);
         for (Metric metric : values()) {
@@ -94,9 +94,9 @@ public enum Metric {
     }
 
     /**
-     * The figures at the second of two readings of a server: counters become what was added per second in between.
+     * Computes the values to store from two readings of a server: counters become rates per second.
      *
-     * @param before empty if there was none; then counters are missing, as they are after a restart of the server
+     * @param before the earlier reading, or empty; then counters are missing, as they are after a restart of the server
      * @param micros between the two readings
      */
     public static Map<Metric, Long> figures(Map<Metric, Double> before, Map<Metric, Double> now, long micros) {

@@ -21,11 +21,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Makes a recording of some minutes of the history, which the window replays like any other. It has each change of the topology, and memory, keys and commands
- * as they were recorded. Reads the history: not for the thread that draws.
+ * Makes a recording of some minutes of the history, which the window replays like any other. It has each change of the topology, and memory, keys and commands as
+ * they were recorded. Reads the history: do not call it on the UI thread.
  */
 public final class PastReader {
-    /** A reshard changes the topology all the time; those nearest to the moment are kept. */
+    /** Maximum topology changes in a recording; those nearest to the requested moment are kept. Resharding causes very many. */
     private static final int MAX_CHANGES = 300;
 
     private static final List<Metric> SHOWN = List.of(Metric.MEMORY, Metric.KEYS, Metric.COMMANDS);
@@ -75,14 +75,14 @@ public final class PastReader {
     private void readFigures(long from, long to) throws IOException {
         for (Metric metric : SHOWN) {
             Map<NodeId, Series> servers = new HashMap<>();
-            // after a week only hours are left, and a series needs neighbours to know them
+            // after a week only hourly points remain, and a series needs neighbouring points to recognize them
             history.points(deployment, metric, from - 2 * Period.HOUR, to + Period.HOUR)
                     .forEach((node, points) -> servers.put(node, Series.of(points, 1)));
             figures.put(metric, servers);
         }
     }
 
-    /** While no server answers there are no figures, but then there is an incident. */
+    /** Whether the deployment was monitored at that moment. While no server answers there are no metrics, but there is an incident. */
     private boolean wasWatched(NavigableSet<Long> changes, long moment) throws IOException {
         return !changes.isEmpty()
                 || Series.recordedMicros(
@@ -111,7 +111,7 @@ public final class PastReader {
         return new Recording(deployment, from, to, snapshots, events, List.of());
     }
 
-    /** A stored state has the figures of the moment at which it began, perhaps months ago. */
+    /** Returns the stored state with the metrics of the given time. Its own metrics date from when it was stored, perhaps months ago. */
     private DeploymentSnapshot at(long time, DeploymentSnapshot state) {
         if (time == state.timeMicros()) {
             return state;

@@ -1,15 +1,13 @@
 package org.clusterarium.model.history;
 
-/**
- * A stretch of the history, {@code from <= time < to}, in microseconds of Unix time.
- */
+/** A time range in the history, {@code from <= time < to}, in microseconds of Unix time. */
 public record Period(long fromMicros, long toMicros) {
     public static final long MINUTE = 60_000_000L;
     public static final long HOUR = 60 * MINUTE;
     public static final long DAY = 24 * HOUR;
-    /** As long as the history keeps anything. */
+    /** The retention time of the history. */
     public static final long YEAR = 366 * DAY;
-    /** A shorter one has too few points for a line. */
+    /** Minimum length when zooming: a shorter period has too few points for a line. */
     private static final long SHORTEST = 10 * MINUTE;
 
     /** @throws IllegalArgumentException unless it begins before it ends */
@@ -42,14 +40,14 @@ public record Period(long fromMicros, long toMicros) {
         return fromMicros + Math.round(part * spanMicros());
     }
 
-    /** Longer (factor above 1) or shorter, between ten minutes and a year. One moment keeps its place. */
+    /** Returns a longer (factor above 1) or shorter period, between ten minutes and a year. {@code aroundMicros} keeps its relative position. */
     public Period zoomed(double factor, long aroundMicros) {
         long span = Math.clamp(Math.round(spanMicros() * factor), SHORTEST, YEAR);
         long from = aroundMicros - Math.round(part(aroundMicros) * span);
         return new Period(from, from + span);
     }
 
-    /** Later, or earlier for a negative time. */
+    /** Returns this period moved later, or earlier for a negative value. */
     public Period shifted(long micros) {
         return new Period(fromMicros + micros, toMicros + micros);
     }

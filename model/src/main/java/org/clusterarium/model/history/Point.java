@@ -13,11 +13,11 @@ import java.util.List;
  */
 public record Point(long timeMicros, long average, long maximum) {
     /**
-     * The sum of several servers over a period, as a line of some width.
+     * Divides a period into equal parts and sums the servers' averages in each.
      *
-     * @param servers the points of each, in order of time
-     * @param count of equal parts of the period
-     * @return for each part the sum of what the servers had on average; {@link Double#NaN} where nothing was recorded
+     * @param servers the points of each server, in order of time
+     * @param count number of parts
+     * @return the sum for each part; {@link Double#NaN} where nothing was recorded
      */
     public static double[] sum(Collection<List<Point>> servers, long fromMicros, long toMicros, int count) {
         double[] sums = new double[count];

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The points of one server, as few as a chart can show. Peaks survive in {@link Point#maximum}.
+ * A time series of one server, downsampled for a chart. Peaks survive in {@link Point#maximum}.
  *
  * @param stretches in order of time; between two of them nothing was recorded
  */
@@ -36,7 +36,7 @@ public record Series(List<Stretch> stretches) {
     }
 
     /**
-     * @param points as {@link History#points} tells them
+     * @param points as {@link History#points} returns them
      * @param columnMicros points that are closer together become one; at least 1
      */
     public static Series of(List<Point> points, long columnMicros) {
@@ -57,7 +57,7 @@ public record Series(List<Stretch> stretches) {
         return new Series(stretches);
     }
 
-    /** A point does not say whether it stands for a minute or an hour, but its neighbours do. */
+    /** Whether a point stands for an hour rather than a minute, judged by the distance to its neighbours. */
     private static boolean isHour(List<Point> points, int at) {
         long time = points.get(at).timeMicros();
         return time % Period.HOUR == 0
@@ -98,7 +98,7 @@ public record Series(List<Stretch> stretches) {
                 : Optional.of(stretches.getLast().points().getLast());
     }
 
-    /** The highest figure, at least 0. */
+    /** The highest value, at least 0. */
     public long maximum() {
         return stretches.stream()
                 .flatMap(stretch -> stretch.points().stream())

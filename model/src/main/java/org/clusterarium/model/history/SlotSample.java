@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.SlotRange;
  * How many keys each range of slots held in an hour. The ranges are equally long and cover all slots.
  *
  * @param timeMicros beginning of the hour, in microseconds of Unix time
- * @param keys of each range, {@link #RANGES} figures; {@link #UNKNOWN} where a master did not tell
+ * @param keys of each range, {@link #RANGES} counts; {@link #UNKNOWN} where a master did not report them
  */
 public record SlotSample(long timeMicros, List<Long> keys) {
     public static final int RANGES = 64;

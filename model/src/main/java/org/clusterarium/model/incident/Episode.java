@@ -14,9 +14,9 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Symptoms that began close to each other: an {@link Incident} that is still being written. */
 final class Episode {
-    /** After its last symptom, an incident stays open for so long. A server that fails again at once belongs to it. */
+    /** An incident stays open this long after its last symptom, so that an immediate second failure belongs to it. */
     static final long SETTLE_MICROS = 5_000_000;
-    /** What begins so soon after its last news belongs to it. */
+    /** A symptom that begins within this time after the episode's last change joins the episode. */
     private static final long RELATED_MICROS = 60_000_000;
 
     private static final int MAX_SYMPTOMS = 200;
@@ -30,7 +30,7 @@ final class Episode {
         symptoms.add(symptom);
     }
 
-    /** When a symptom began or ended last. */
+    /** The latest time at which a symptom began or ended. */
     long newsMicros() {
         return symptoms.stream()
                 .mapToLong(symptom -> symptom.untilMicros().orElse(symptom.sinceMicros()))
@@ -44,7 +44,7 @@ final class Episode {
 
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
     void note(DeploymentSnapshot now, HealthState state) {
-        // every failure begins as unknown; symptoms say for themselves whether it stays so
+        // every failure begins as unknown; the symptoms decide whether it stays so
         worst = worse(worst, state == HealthState.UNKNOWN ? HealthState.AT_RISK : state);
         now.sentinels().addresses().forEach(addresses::putIfAbsent);
         now.topology().nodes().stream()
@@ -56,7 +56,7 @@ final class Episode {
         return symptoms.stream().noneMatch(Symptom::lasts) && nowMicros - newsMicros() >= SETTLE_MICROS;
     }
 
-    /** Empty while none of its symptoms is certain. The start never changes, because it identifies the incident. */
+    /** Builds the incident; empty while none of its symptoms is certain. The start never changes, because it identifies the incident. */
     Optional<Incident> report(long nowMicros) {
         List<Symptom> certain = symptoms.stream().filter(Symptom::isCertain).toList();
         if (certain.isEmpty()) {

@@ -16,11 +16,11 @@ import org.clusterarium.model.check.SlotFinding;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
-    /** A risk that was there from the beginning may be out of sight for a while, for example while its server is down. */
+    /** How long a pre-existing risk may be absent before it counts as new. It can vanish for a while, for example while its server is down. */
     private static final long TYPICAL_MICROS = 600_000_000;
-    /** Some checks only have their answers a while after connecting. Risks that they find then are no news. */
+    /** Risks found within this time after connecting count as pre-existing, because some checks need a while. */
     private static final long ARRIVAL_MICROS = 20_000_000;
-    /** {@link NodeSymptoms} tells these better. */
+    /** Kinds of findings that {@link NodeSymptoms} reports better. */
     private static final Set<Class<?>> OF_NODES = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
             SlotFinding.ClusterDown.class,
@@ -34,15 +34,15 @@ final class FindingSymptoms {
 
     private final long startMicros;
     private final Consumer<Symptom> report;
-    /** When each was seen last. */
+    /** Kinds of pre-existing risks, and when each was last seen. */
     private final Map<Class<?>, Long> usual = new HashMap<>();
 
     private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
     private long lossMicros = Long.MIN_VALUE / 2;
 
     /**
-     * @param startMicros when watching begins: the risks of that time are no news, but an outage is
-     * @param report is given each symptom that begins
+     * @param startMicros when monitoring begins: risks present at that time cause no symptom, but an outage does
+     * @param report receives each symptom that begins
      */
     FindingSymptoms(long startMicros, Consumer<Symptom> report) {
         this.startMicros = startMicros;

@@ -13,10 +13,10 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * A time in which a deployment was worse off than before, told by what was observed.
+ * A period in which the health of a deployment was degraded, with the facts observed.
  *
  * @param startMicros in microseconds of Unix time
- * @param endMicros when the deployment was as well as before, or when the program stopped watching; empty while it lasts
+ * @param endMicros when the deployment recovered, or when the program stopped watching; empty while it lasts
  * @param worst state in that time
  * @param facts in order of time
  * @param addresses of the servers and Sentinels in that time

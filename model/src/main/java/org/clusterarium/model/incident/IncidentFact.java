@@ -5,14 +5,14 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 
-/** Something that belongs to an {@link Incident}; views turn it into a sentence. Times are microseconds of Unix time. */
+/** One observed event of an {@link Incident}; views turn it into a sentence. Times are microseconds of Unix time. */
 public sealed interface IncidentFact {
     /** When it happened, or began. */
     long timeMicros();
 
-    /** What goes on for a while. */
+    /** A fact that has a duration. */
     sealed interface Lasting extends IncidentFact {
-        /** Empty while it lasts, and if the program stopped watching before its end. */
+        /** When it ended. Empty while it lasts, or if the program stopped monitoring before its end. */
         OptionalLong untilMicros();
     }
 
@@ -44,11 +44,11 @@ public sealed interface IncidentFact {
     @WireName("Returned")
     record Returned(long timeMicros, NodeId node) implements IncidentFact {}
 
-    /** Other servers or Sentinels lost a server that still answered this program. The time is when they said so. */
+    /** Other servers or Sentinels reported a server as down that still answered this program. The time is that of their report. */
     @WireName("CutOff")
     record CutOff(long timeMicros, NodeId node) implements IncidentFact {}
 
-    /** Nodes said {@code cluster_state:fail}. */
+    /** Nodes reported {@code cluster_state:fail}. */
     @WireName("ClusterDown")
     record ClusterDown(long timeMicros, OptionalLong untilMicros) implements Lasting {}
 

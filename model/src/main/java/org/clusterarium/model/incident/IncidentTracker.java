@@ -12,8 +12,8 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 
 /**
- * Writes the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is
- * gone again. Times are estimated between two polls, so they are right within about half the time between them. Pure; not thread-safe.
+ * Detects the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is gone again.
+ * Times are estimated between two polls, so they are right within about half the time between them. Pure; not thread-safe.
  */
 public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
@@ -22,12 +22,12 @@ public final class IncidentTracker {
     private static final int RECENT = 20;
 
     private final Set<Episode> open = new LinkedHashSet<>();
-    /** By their start. */
+    /** Ongoing and recent incidents, keyed by start time. */
     private final NavigableMap<Long, Incident> recent = new TreeMap<>();
 
     private Optional<Watch> watch = Optional.empty();
 
-    /** A time without a pause. */
+    /** An uninterrupted period of monitoring. */
     private final class Watch {
         private final NodeSymptoms nodes = new NodeSymptoms(this::add);
         private final FindingSymptoms findings;

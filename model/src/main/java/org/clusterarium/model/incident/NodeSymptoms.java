@@ -22,7 +22,7 @@ final class NodeSymptoms {
     private final Map<NodeId, NodeId> successors = new HashMap<>();
 
     private final Set<NodeId> removed = new HashSet<>();
-    /** By the lost master, as it was before. */
+    /** Symptoms of refused writes, keyed by the lost master as it was before its failure. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
     private final Map<NodeId, Symptom> alone = new HashMap<>();
@@ -58,7 +58,7 @@ final class NodeSymptoms {
             if (was == null || lost.containsKey(node.id())) {
                 continue;
             }
-            // after a time without any answer, connections come back one by one: silence alone says nothing yet
+            // after a time without any answer, connections come back one by one: a missing reply proves nothing yet
             boolean isNews = before.isBlind()
                     ? now.isAccused(node) && !before.isAccused(was)
                     : now.isLost(node) && !before.isLost(was);

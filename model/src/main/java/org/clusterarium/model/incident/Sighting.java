@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What one poll tells about the servers that serve clients.
+ * The result of one poll, with tests for which servers have failed.
  *
  * @param timeMicros of the newest answer; of the poll if no server answers
  */
@@ -21,7 +21,7 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
     private static final long HALF_A_POLL_MICROS = 500_000;
     /** A server that is so far behind the others may hang, although its connection has not timed out yet. */
     private static final long HANGING_MICROS = 2_500_000;
-    /** The servers of a large cluster are asked in turns. */
+    /** Extra timeout per node, because the servers of a large cluster are polled in turns. */
     private static final long TURN_MICROS = 10_000;
 
     private static final int ASKED_TOGETHER = 60;
@@ -40,12 +40,12 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
         return snapshot.topology();
     }
 
-    /** Whether no server answers. Then the fault may lie in the way to them. */
+    /** Whether no server answers. The fault may then be in the network between this program and the servers. */
     boolean isBlind() {
         return snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
 
-    /** Whether the cluster, or most of the Sentinels, have lost the node. */
+    /** Whether the cluster (PFAIL or FAIL) or a majority of the Sentinels considers the node down. */
     boolean isAccused(ClusterNode node) {
         SentinelReports sentinels = snapshot.sentinels();
         return node.has(NodeFlag.PFAIL)
@@ -63,7 +63,7 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
         return status == null || !status.reachable() || timeMicros - status.asOfMicros() > timeout;
     }
 
-    /** Whether the node is silent, or the others have lost it. */
+    /** Whether the node does not answer, or its peers report it as down. */
     boolean isLost(ClusterNode node) {
         return isSilent(node) || isAccused(node);
     }
@@ -74,7 +74,7 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
         return status == null || status.asOfMicros() == 0 ? timeMicros : after(status.asOfMicros());
     }
 
-    /** When something stopped that still worked at an earlier poll. */
+    /** Estimates when a failure began, given the time of the last successful reply. */
     long after(long lastAnswerMicros) {
         return Math.min(lastAnswerMicros + HALF_A_POLL_MICROS, timeMicros);
     }
@@ -99,7 +99,7 @@ record Sighting(DeploymentSnapshot snapshot, long timeMicros) {
                 .anyMatch(status -> status != null && status.masterLinkUp());
     }
 
-    /** Whether its replicas have lost this master, too. */
+    /** Whether this master has live replicas, and all of them have lost their link to it. */
     boolean isOrphaning(ClusterNode master) {
         return replicasOf(master.id()).findAny().isPresent() && !hasLinkedReplica(master.id());
     }

@@ -5,9 +5,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 
-/** Something that is wrong for a while, from its first to its last sighting. Reports only tell it once it is certain. */
+/** A problem observed over a period, from its first to its last sighting. Incidents include it only once it is certain. */
 final class Symptom {
-    /** One failed poll, or views that differ for a moment, are no incident. */
+    /** A symptom becomes certain after this time. One failed poll, or views that differ for a moment, are no incident. */
     static final long CERTAIN_MICROS = 2_000_000;
 
     private final long sinceMicros;
@@ -17,8 +17,8 @@ final class Symptom {
     private boolean isCertain;
 
     /**
-     * @param least the state that it causes at least
-     * @param facts what a report tells, given when it ended
+     * @param least the incident's state is at least as bad as this
+     * @param facts creates the facts for the incident, given the symptom's end time
      */
     Symptom(long sinceMicros, HealthState least, Function<OptionalLong, Stream<IncidentFact>> facts) {
         this.sinceMicros = sinceMicros;
@@ -26,7 +26,7 @@ final class Symptom {
         this.facts = facts;
     }
 
-    /** A symptom that one fact tells. */
+    /** Creates a symptom that is reported as a single fact. */
     static Symptom of(long sinceMicros, HealthState least, Function<OptionalLong, IncidentFact> fact) {
         return new Symptom(sinceMicros, least, until -> Stream.of(fact.apply(until)));
     }
@@ -35,7 +35,7 @@ final class Symptom {
         return sinceMicros;
     }
 
-    /** Empty while it lasts. */
+    /** When the symptom ended; empty while it lasts. */
     OptionalLong untilMicros() {
         return untilMicros;
     }
@@ -61,7 +61,7 @@ final class Symptom {
         return this;
     }
 
-    /** It is still there at this moment. */
+    /** Records that the symptom is still present. It becomes certain once it has lasted long enough. */
     void seen(long nowMicros) {
         isCertain |= nowMicros - sinceMicros >= CERTAIN_MICROS;
     }
@@ -70,7 +70,7 @@ final class Symptom {
         untilMicros = OptionalLong.of(Math.max(sinceMicros, micros));
     }
 
-    /** It has come back so soon that it counts as the same. */
+    /** Reopens a symptom that has come back so soon that it counts as the same one. */
     void resume() {
         untilMicros = OptionalLong.empty();
     }

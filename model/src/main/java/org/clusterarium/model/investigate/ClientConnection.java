@@ -18,7 +18,7 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
         fields = Map.copyOf(fields);
     }
 
-    /** Reads CLIENT LIST; what is no line of it is left out. */
+    /** Parses CLIENT LIST and skips malformed lines. */
     static List<ClientConnection> parse(NodeAddress node, NodeReply reply) {
         List<ClientConnection> clients = new ArrayList<>();
         for (String line : reply.text().orElse("").split("\n")) {
@@ -44,7 +44,7 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
         return fields.getOrDefault(field, "");
     }
 
-    /** 0 for what the server does not tell. */
+    /** Returns a numeric field; 0 if the server does not report it. */
     public long number(String field) {
         String value = text(field);
         return value.matches("-?[0-9]{1,18}") ? Long.parseLong(value) : 0;
@@ -54,17 +54,17 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
         return text("addr");
     }
 
-    /** The address without the port, which is another one for each connection. */
+    /** The client's address without the port, which differs for each connection. */
     public String host() {
         return address().substring(0, Math.max(0, address().lastIndexOf(':')));
     }
 
-    /** With its version, if the client has told it, as since 7.2. */
+    /** The name and version of the client library, if the client has reported them (possible since 7.2). */
     public String library() {
         return (text("lib-name") + " " + text("lib-ver")).strip();
     }
 
-    /** Whether it is a replica of the node, its master, or a Sentinel, which gives itself such a name. */
+    /** Whether the client is a replica of the node, its master, or a Sentinel (recognized by its client name). */
     public boolean isServer() {
         return text("flags").contains("S")
                 || text("flags").contains("M")

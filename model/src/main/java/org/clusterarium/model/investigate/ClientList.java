@@ -39,7 +39,7 @@ public record ClientList(List<ClientConnection> clients) {
             new Column("memoryBytes", Unit.BYTES),
             new Column("nodes", Unit.COUNT));
 
-    /** Fewer commands per second are no flood. */
+    /** Minimum total commands per second for reporting a flood. */
     private static final double NOTEWORTHY_RATE = 100;
 
     private static final int MAX_NAMES = 3;
@@ -71,7 +71,7 @@ public record ClientList(List<ClientConnection> clients) {
                         .toList());
     }
 
-    /** Those with most commands first. */
+    /** Returns one row per client host, the highest command rate first. */
     public Table byAddress() {
         return new Table(
                         BY_ADDRESS,
@@ -93,20 +93,20 @@ public record ClientList(List<ClientConnection> clients) {
     }
 
     /**
-     * Who sends more than half of all commands.
+     * A client, or group of clients, that sends more than half of all commands.
      *
      * @param who an address, with the name that the client has given itself
-     * @param nodes that get them
+     * @param nodes that receive the commands
      */
     public record Flood(
             String who, int connections, long percent, long perSecond, String command, List<NodeAddress> nodes) {}
 
-    /** Empty if there are few commands at all. */
+    /** Returns the source of more than half of all commands; empty if there is none or the total rate is low. */
     public Optional<Flood> flood() {
         return busiest().filter(found -> rate(clients) >= NOTEWORTHY_RATE);
     }
 
-    /** A single connection if there is such a one, otherwise all of the same name, or of the same address. */
+    /** Returns the source of more than half of all commands: one connection if possible, otherwise all with the same name, or the same host. */
     public Optional<Flood> busiest() {
         return busiest(ClientConnection::address)
                 .or(() -> busiest(client -> client.text("name")))
@@ -139,7 +139,7 @@ public record ClientList(List<ClientConnection> clients) {
                 });
     }
 
-    /** Clients at an address, with or without port, or of a name; never other servers of the deployment. */
+    /** Returns the clients with this address (with or without port) or name; never other servers of the deployment. */
     public List<ClientConnection> called(String who) {
         return clients.stream()
                 .filter(client -> !client.isServer())
@@ -148,7 +148,7 @@ public record ClientList(List<ClientConnection> clients) {
                 .toList();
     }
 
-    /** Commands per second. */
+    /** Total commands per second of all clients. */
     public long rate() {
         return Math.round(rate(clients));
     }

@@ -9,19 +9,19 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What a node says of its clients at a moment. Two of them tell how many commands each client sends.
+ * A node's client list and command statistics at one moment. Two samples yield the command rate of each client.
  *
- * @param own id of the connection that asked
- * @param commands by name
+ * @param own id of the connection that took the sample
+ * @param commands statistics by command name
  */
 public record ClientSample(long own, Map<String, CommandStatistics> commands, List<ClientConnection> clients) {
-    /** In this order. */
+    /** The commands that take a sample, in the order in which {@link #parse} expects their replies. */
     public static final List<NodeCommand> QUESTIONS =
             List.of(NodeCommand.of("CLIENT", "ID"), CommandStatistics.QUESTION, NodeCommand.of("CLIENT", "LIST"));
 
     private static final String COMMANDS = "tot-cmds";
 
-    /** @param replies to the questions */
+    /** @param replies to {@link #QUESTIONS} */
     public static ClientSample parse(NodeAddress node, List<NodeReply> replies) {
         long own = replies.getFirst() instanceof NodeReply.Int id ? id.value() : -1;
         return new ClientSample(
@@ -32,8 +32,8 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
     }
 
     /**
-     * The clients with their rates, without the one that asked. Servers before Redis 8 do not count the commands of each client, and none counts those that
-     * it refuses. Such calls are shared by the busy clients that sent the command last.
+     * Returns the clients with their rates, without the sampling connection. Servers before Redis 8 do not count commands per client, and no server counts rejected
+     * ones per client. Such calls are split among the busy clients whose last command it was.
      */
     public List<ClientConnection> since(ClientSample earlier, double seconds) {
         Map<Long, ClientConnection> before = earlier.clients.stream()
@@ -58,7 +58,7 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
                 .toList();
     }
 
-    /** @param all calls, or only those that were refused */
+    /** @param all true to count all calls, false to count only rejected ones */
     private long sent(String command, boolean all) {
         CommandStatistics told = commands.get(command);
         return told == null ? 0 : told.refused() + (all ? told.calls() : 0);

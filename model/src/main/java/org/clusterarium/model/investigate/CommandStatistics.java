@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What a node tells of a command since it started.
+ * A node's statistics for one command since the node started.
  *
  * @param command with its sub-command, such as {@code config|get}
  * @param refused calls that were not carried out, such as those of keys on other nodes
@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public record CommandStatistics(
         NodeAddress node, String command, long calls, long refused, long micros, Map<String, Double> percentiles) {
-    /** The calls; the percentiles are another section. */
+    /** The query for call counts. Percentiles are in another section of INFO. */
     public static final NodeCommand QUESTION = NodeCommand.of("INFO", "commandstats");
 
     private static final String CALLS = "cmdstat_";

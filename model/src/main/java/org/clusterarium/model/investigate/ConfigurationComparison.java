@@ -17,12 +17,12 @@ import org.clusterarium.model.investigate.Table.Unit;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * The configuration of all nodes.
+ * Compares the configuration of all nodes, option by option.
  *
- * @param options differences first, then those that each server has for itself, then the others
+ * @param options unexpected differences first, then per-server options, then the rest
  */
 public record ConfigurationComparison(List<Option> options) {
-    /** The gateway leaves passwords out of the answer. */
+    /** The query for all options. The gateway masks passwords in the reply. */
     public static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", "*");
 
     public static final List<Column> COLUMNS = List.of(
@@ -32,7 +32,7 @@ public record ConfigurationComparison(List<Option> options) {
             new Column("state", Unit.TEXT),
             new Column("meaning", Unit.TEXT));
 
-    /** Options that say who a server is, or where. */
+    /** Options that identify or locate a server, and are therefore expected to differ. */
     private static final Set<String> OWN = Set.of(
             "aclfile",
             "appenddirname",
@@ -60,7 +60,7 @@ public record ConfigurationComparison(List<Option> options) {
     /** How the values of an option compare. */
     public enum State {
         DIFFERS,
-        /** Different, as it should be. */
+        /** Differs as expected, because the option is specific to each server. */
         OWN,
         SAME,
         /** A password, which the gateway hides. */
@@ -68,7 +68,7 @@ public record ConfigurationComparison(List<Option> options) {
     }
 
     /**
-     * An option.
+     * A configuration option with its values on all nodes.
      *
      * @param nodes by value, the most common value first. Servers that do not have the option are not in it.
      */
@@ -83,12 +83,12 @@ public record ConfigurationComparison(List<Option> options) {
         }
     }
 
-    /** @param told by each node */
+    /** @param told the configuration that each node reported */
     public static ConfigurationComparison of(Map<NodeAddress, Map<String, String>> told) {
         Map<String, Map<String, List<NodeAddress>>> nodes = new TreeMap<>();
         told.forEach((node, values) -> values.forEach((name, value) -> {
             String current = name.replace(OLD_NAME, "replica");
-            // servers tell options with two names twice
+            // servers list options that have two names twice
             if (current.equals(name) || !values.containsKey(current)) {
                 nodes.computeIfAbsent(name, first -> new LinkedHashMap<>())
                         .computeIfAbsent(value, first -> new ArrayList<>())

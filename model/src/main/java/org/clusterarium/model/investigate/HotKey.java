@@ -12,12 +12,12 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * A key that clients use much.
+ * A frequently accessed key.
  *
  * @param load as {@link HotKeys.Method} measures it
- * @param percent of the same load that all keys cause on the node; 0 if the server does not tell
- * @param networkBytes sent and received for it; 0 if the server does not tell
- * @param clients that request it, with their rates; empty if the server does not tell
+ * @param percent its share of the load of all keys on the node; 0 if the server does not report it
+ * @param networkBytes sent and received for it; 0 if the server does not report it
+ * @param clients that request it, with their rates; empty if the server does not report them
  */
 public record HotKey(NodeAddress node, String name, long load, double percent, long networkBytes, ClientList clients) {
     /** The hottest first. */
@@ -42,7 +42,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
                 case "by-net-bytes" -> bytes.putAll(numbers(value));
                 case "all-commands-all-slots-us" -> all = value instanceof NodeReply.Int whole ? whole.value() : 0;
                 default -> {
-                    // nothing that a user needs
+                    // other fields are not needed
                 }
             }
         }
@@ -69,9 +69,9 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
     }
 
     /**
-     * What MONITOR has shown.
+     * Returns the hottest keys in a sample of MONITOR output.
      *
-     * @param most how long the node could show commands
+     * @param most the maximum sampling time
      * @param clients of the node; requests of its master and its replicas do not count
      */
     public static List<HotKey> of(
@@ -100,7 +100,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
         return keys.subList(0, Math.min(HotKeys.MAX, keys.size()));
     }
 
-    /** @param frequency as OBJECT FREQ tells it */
+    /** @param frequency as OBJECT FREQ returns it */
     public static HotKey of(NodeAddress node, String name, long frequency) {
         return new HotKey(node, name, frequency, 0, 0, UNKNOWN);
     }

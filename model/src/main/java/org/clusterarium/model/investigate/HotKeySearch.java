@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * How hot keys are searched for.
+ * The parameters of a search for hot keys.
  *
- * @param most how long the servers are watched; {@link HotKeys.Method#FREQUENCY} takes as long as it takes to look at all keys
- * @param isStopped whether the search shall end now, with what was found until then; asked by any thread
+ * @param most how long the servers are watched; {@link HotKeys.Method#FREQUENCY} runs until it has scanned all keys
+ * @param isStopped whether to end the search now with the results so far; called from any thread
  */
 public record HotKeySearch(HotKeys.Method way, Duration most, BooleanSupplier isStopped) {
-    /** Commands that each server shows. A key with a hundredth of the requests is among them 200 times. */
+    /** Number of commands to sample from each server. A key with 1% of the requests appears 200 times in the sample. */
     public static final int ENOUGH = 20_000;
 }

@@ -19,7 +19,7 @@ public record HotKeys(Method way, List<HotKey> keys) {
     private static final Column SLOT = new Column("slot", Unit.TEXT);
     private static final Column NODE = new Column("node", Unit.TEXT);
 
-    /** How servers tell which keys are hot. */
+    /** The methods for finding hot keys. */
     public enum Method {
         /** Redis since 8.6 measures the microseconds that commands spend with each key. */
         HOTKEYS(List.of(
@@ -51,7 +51,7 @@ public record HotKeys(Method way, List<HotKey> keys) {
         keys = keys.stream().sorted(HotKey.BY_LOAD).toList();
     }
 
-    /** Empty if no key was used. */
+    /** Returns the key with the highest load; empty if no key was used. */
     public Optional<HotKey> hottest() {
         return keys.stream().findFirst().filter(key -> key.load() > 0);
     }

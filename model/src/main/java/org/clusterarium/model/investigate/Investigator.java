@@ -5,22 +5,22 @@ import java.util.Map;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Puts the same few questions to all nodes at once, and merges the answers. Only {@link #close} changes anything, only {@link #hotKeys} costs the
- * servers time, and none is held up for more than 10 ms. Blocks. Nodes that answer nothing useful are left out and told by {@link #participation()}.
+ * Sends diagnostic queries to all nodes at once and merges the replies. Only {@link #close} changes anything, and only {@link #hotKeys} puts load on the servers. No
+ * server is blocked for more than 10 ms. All methods block. Nodes without a usable reply are left out and listed by {@link #participation()}.
  */
 public interface Investigator {
     SlowLog slowLog();
 
-    /** From how many microseconds on nodes log a command. */
+    /** The slow log threshold of each node, in microseconds. */
     Map<NodeAddress, Long> slowLogThresholds();
 
     /** Which arguments of the commands in the log are keys. One server is asked for all. */
     KeyPlaces keysOf(SlowLog log);
 
     /**
-     * Looks twice, a second apart, to see who sends how much.
+     * Lists the clients twice, a second apart, to measure their command rates.
      *
-     * @param also whether nodes with very many clients are asked too, which holds them up
+     * @param also whether to include nodes with very many clients, which the query blocks for a while
      */
     ClientList clients(boolean also);
 
@@ -31,11 +31,11 @@ public interface Investigator {
     /**
      * Closes connections, which needs the right to operate. The clients can connect again.
      *
-     * @return how many were closed, and what nodes said that refused it
+     * @return how many were closed, and the errors of nodes that refused
      */
     ClosedConnections close(Collection<ClientConnection> clients);
 
-    /** The way to find hot keys that costs the servers least, of those that all of them know. */
+    /** Returns the cheapest method for finding hot keys that all servers support. */
     HotKeys.Method hotKeyWay();
 
     /** Finds the keys that clients use most. This needs the right to operate, and the consent of a person who knows what it costs. */

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 
-/** Which arguments of commands are keys, as servers since 7.0 tell in COMMAND INFO, also of the commands of their modules. */
+/** Finds the key arguments of commands, including module commands. Uses the key specifications in COMMAND INFO (servers since 7.0). */
 public final class KeyPlaces {
     /** No argument is known to be a key. */
     public static final KeyPlaces NONE = new KeyPlaces(Map.of());

@@ -14,14 +14,14 @@ import org.clusterarium.model.topology.NodeAddress;
 /**
  * How long commands take on each node, the slowest first.
  *
- * @param events what held nodes up besides commands
+ * @param events latency events other than commands, such as forks
  */
 public record LatencyComparison(List<CommandStatistics> commands, List<Event> events) {
-    /** In this order. */
+    /** The commands to send to each node, in this order. */
     public static final List<NodeCommand> QUESTIONS = List.of(
             CommandStatistics.QUESTION, NodeCommand.of("INFO", "latencystats"), NodeCommand.of("LATENCY", "LATEST"));
 
-    /** Before the percentiles, which each server can choose. */
+    /** The fixed columns. Percentile columns follow them and depend on each server's configuration. */
     public static final List<Column> COLUMNS = List.of(
             new Column("command", Unit.TEXT),
             new Column("node", Unit.TEXT),
@@ -59,7 +59,7 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
         }
     }
 
-    /** Microseconds that nearly all calls stay below. The average can be higher: percentiles end at a second. */
+    /** Returns the p99 latency in microseconds, or the mean if that is higher: servers cap percentiles at one second. */
     public static double slowness(CommandStatistics command) {
         return Math.max(command.percentiles().getOrDefault(NEARLY_ALL, 0.0), command.meanMicros());
     }
@@ -69,12 +69,12 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
         return commands.stream().findFirst();
     }
 
-    /** Where the time of all nodes goes. */
+    /** The command with the highest total time on any one node. */
     public Optional<CommandStatistics> busiest() {
         return commands.stream().max(Comparator.comparingLong(CommandStatistics::micros));
     }
 
-    /** Whether a command takes longer on average than its percentiles can say. */
+    /** Whether the command's mean duration exceeds its p99, so that the percentiles understate it. */
     public static boolean isBeyondPercentiles(CommandStatistics command) {
         return command.meanMicros() > command.percentiles().getOrDefault(NEARLY_ALL, 0.0);
     }

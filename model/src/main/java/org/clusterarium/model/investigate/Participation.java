@@ -7,18 +7,18 @@ import org.clusterarium.model.topology.NodeAddress;
 /**
  * Which nodes answered an investigation.
  *
- * @param answered how many nodes the latest result is from
- * @param refusals what nodes did not answer
- * @param crowded nodes with very many clients, which were not asked for them, and how many they have
+ * @param answered how many nodes contributed to the latest result
+ * @param refusals why each of the remaining nodes did not answer
+ * @param crowded nodes whose client list was skipped because it is very long, with their number of clients
  */
 public record Participation(
         int asked, int answered, Map<NodeAddress, Refusal> refusals, Map<NodeAddress, Long> crowded) {
     /**
-     * What a node did not answer.
+     * Why a node did not answer a query.
      *
-     * @param user who asked
-     * @param rights that this user lacks, in the words of ACL rules; empty if it is something else
-     * @param reason in the words of the server
+     * @param user the ACL user that sent the query
+     * @param rights missing permissions as ACL rules; empty if the cause is something else
+     * @param reason the server's error message
      */
     public record Refusal(String user, Set<String> rights, String reason) {}
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.clusterarium.model.deployment.NodeCommand;
 
 /**
- * Counts the requests for each key in what MONITOR shows. This has all data that clients send: only names of keys and addresses of clients are kept.
- * Takes the bytes in pieces of any size, as they come.
+ * Counts the requests per key in MONITOR output. That output contains all data that clients send, so only key names and client addresses are kept. Accepts the bytes
+ * in pieces of any size.
  */
 public final class RequestSample {
     /** Longer names are cut. */
@@ -38,13 +38,13 @@ public final class RequestSample {
     /** The beginning of an escape sequence; empty outside. */
     private final StringBuilder escape = new StringBuilder();
 
-    /** @param enough commands for a sample */
+    /** @param enough number of commands at which the sample is complete */
     public RequestSample(KeyPlaces places, int enough) {
         this.places = places;
         this.enough = enough;
     }
 
-    /** Takes the next bytes; returns whether more are wanted. */
+    /** Parses the next bytes; returns whether the sample needs more. */
     public boolean take(byte[] bytes, int length) {
         for (int i = 0; i < length && commands < enough; i++) {
             take((char) (bytes[i] & 0xff));
@@ -70,7 +70,7 @@ public final class RequestSample {
         }
     }
 
-    /** As {@code sdscatrepr} of the servers writes them. */
+    /** Decodes an escape sequence as the servers' {@code sdscatrepr} writes it. */
     private void unescape() {
         if (escape.length() < 2) {
             return;
@@ -139,7 +139,7 @@ public final class RequestSample {
         return commands;
     }
 
-    /** @param listened seconds for which the server could show commands */
+    /** @param listened how long MONITOR could run, in seconds */
     double seconds(double listened) {
         return commands < enough ? listened : last - first;
     }

@@ -24,7 +24,7 @@ public record SlowCommand(
 
     private static final int FIELDS = 6;
 
-    /** Which arguments are shown: they belong to the users of the servers. */
+    /** Which arguments are shown. They can contain private data of the servers' users. */
     public enum Arguments {
         NONE,
         KEYS,
@@ -35,7 +35,7 @@ public record SlowCommand(
         words = List.copyOf(words);
     }
 
-    /** Reads SLOWLOG GET; what is no entry is left out. */
+    /** Parses SLOWLOG GET and skips malformed entries. */
     public static List<SlowCommand> parse(NodeAddress node, NodeReply reply) {
         List<SlowCommand> entries = new ArrayList<>();
         for (NodeReply entry : reply.items()) {

@@ -71,7 +71,7 @@ public record SlowLog(List<SlowCommand> entries) {
                         .toList());
     }
 
-    /** Those that take most time first. */
+    /** Returns one row per command, the highest total time first. */
     public Table byCommand() {
         return mostTimeFirst(
                 BY_COMMAND,
@@ -79,7 +79,7 @@ public record SlowLog(List<SlowCommand> entries) {
                 worst -> Stream.of(worst.node().hostAndPort()));
     }
 
-    /** Those that take most time first; commands without a key are left out. */
+    /** Returns one row per key, the highest total time first. Commands without a key are left out. */
     public Table byKey(KeyPlaces keys) {
         return mostTimeFirst(
                 BY_KEY,
@@ -105,17 +105,17 @@ public record SlowLog(List<SlowCommand> entries) {
         return entries.stream().filter(entry -> entry.key(keys).isPresent()).toList();
     }
 
-    /** What the commands that take most of the slow time have in common. The most telling kind comes first. */
+    /** What the commands that take most of the slow time have in common. The most specific kind comes first. */
     public enum Cause {
         KEY,
-        /** Its name, or else its host: a client has another port for each connection. */
+        /** A client, identified by its name or else its host, because its port differs for each connection. */
         CLIENT,
         NODE,
         COMMAND
     }
 
     /**
-     * What takes most of the slow time.
+     * The key, client, node or command that accounts for most of the time in slow commands.
      *
      * @param name of the key, client, node or command
      * @param percent of the slow time of all nodes

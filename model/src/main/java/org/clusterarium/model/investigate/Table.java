@@ -14,17 +14,17 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.text.PlainText;
 
 /**
- * What an investigation of all nodes has found, for tables, CSV files and JSON alike.
+ * The result of an investigation as a table, used for display, CSV and JSON.
  *
- * @param rows a text or a number for each column; {@link #UNKNOWN} where the server does not tell
+ * @param rows a text or a number for each column; {@link #UNKNOWN} where the server does not report the value
  */
 public record Table(List<Column> columns, List<List<Object>> rows) {
     public static final String UNKNOWN = "";
 
-    /** Spreadsheets would carry such texts out, and strangers choose the names of clients. */
+    /** Matches text that spreadsheets would run as a formula. Client names are untrusted input. */
     private static final Pattern FORMULA = Pattern.compile("[=+@-](?![0-9.]+$).*");
 
-    /** Together with the first column, these say what a row is about. */
+    /** Columns that, together with the first one, identify a row. */
     private static final Set<String> IDENTITY = Set.of("node", "id", "client");
 
     /** @param name in CSV and JSON; scripts rely on it */
@@ -47,7 +47,7 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
     }
 
     /**
-     * Texts from A to Z, numbers from the highest, unknown ones last.
+     * Returns a copy sorted by a column: texts from A to Z, numbers descending, unknown values last.
      *
      * @throws IllegalArgumentException if there is no such column
      */
@@ -88,7 +88,7 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
                 .mapToDouble(row -> ((Number) row.get(column)).doubleValue());
     }
 
-    /** What has become of a row of an earlier result: of the rows about the same thing, the one that has changed least. */
+    /** Finds the row that corresponds to a row of an earlier result: the least changed of the rows with the same identity. */
     public Optional<List<Object>> successorOf(List<Object> earlier) {
         return rows.stream()
                 .filter(row -> row.size() == earlier.size()
@@ -106,7 +106,7 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
         return new Table(columns, others);
     }
 
-    /** Names in the first line; times as {@code 2026-12-22T10:41:48Z}. */
+    /** Returns the table as CSV with a header line. Times are formatted as {@code 2026-12-22T10:41:48Z}. */
     public String csv() {
         List<String> lines = new ArrayList<>();
         lines.add(columns.stream().map(Column::name).collect(Collectors.joining(",")));
@@ -120,7 +120,7 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
         return String.join("\n", lines);
     }
 
-    /** A cell for programs. */
+    /** Returns a cell in machine-readable form: times become ISO 8601 text, other values are unchanged. */
     public Object exact(int column, Object cell) {
         boolean isTime = columns.get(column).unit() == Unit.TIME && cell instanceof Long;
         return isTime ? Instant.ofEpochSecond((Long) cell).toString() : cell;

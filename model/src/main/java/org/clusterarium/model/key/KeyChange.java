@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.keyspace.KeyType;
 
-/** What a person can do to a key. What undoes it is a change, too. */
+/** A change that the user can make to a key. The undo of a change is also a change. */
 public sealed interface KeyChange {
-    /** The time of keys that never expire. */
+    /** The expiry time of keys that never expire. */
     long NEVER = 0;
 
     /** @param inMillis from now on, or {@link #NEVER} */
@@ -18,7 +18,7 @@ public sealed interface KeyChange {
     /** @param name as in {@link KeyId}; no other key may have it */
     record Rename(String name) implements KeyChange {}
 
-    /** @param isFinal whether it may be a key that is too large to be brought back */
+    /** @param isFinal whether to delete the key even if it is too large for undo */
     record Delete(boolean isFinal) implements KeyChange {}
 
     /**
@@ -30,7 +30,8 @@ public sealed interface KeyChange {
     record Restore(NodeReply.Text dump, long expiresAtMillis) implements KeyChange {}
 
     /**
-     * Adds, replaces or removes an element. Refused if a client was quicker. Items of a list can only be replaced, members of a set only added and removed.
+     * Adds, replaces or removes an element. Refused if another client has changed it first. Items of a list can only be replaced, members of a set only added and
+     * removed.
      *
      * @param type of the key
      * @param name as in {@link KeyContent.Element}
@@ -47,10 +48,10 @@ public sealed interface KeyChange {
             implements KeyChange {}
 
     /**
-     * A change that was made.
+     * A completed change.
      *
-     * @param key as it is called now
-     * @param undo empty if there is no way back
+     * @param key the key's current name
+     * @param undo the change that reverses it; empty if it cannot be undone
      */
     record Done(KeyId key, Optional<KeyChange> undo) {}
 }

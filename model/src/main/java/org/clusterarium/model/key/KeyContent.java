@@ -6,10 +6,10 @@ import org.clusterarium.model.deployment.NodeReply;
 /**
  * The first elements of a key.
  *
- * @param elements none if each is too large to be read without holding the server up
+ * @param elements none if each is too large to be read without blocking the server
  */
 public record KeyContent(List<Element> elements) {
-    /** What a value is made of. The outer form comes first, such as GZIP before JSON. */
+    /** The formats detected in a value. The outer format comes first, such as GZIP before JSON. */
     public enum Form {
         TEXT,
         JSON,
@@ -24,7 +24,7 @@ public record KeyContent(List<Element> elements) {
      * A field, member, entry or item.
      *
      * @param name field of a hash, member of a set, index in a list, id in a stream; empty for a string
-     * @param value of a member of a set the member itself, of a sorted set the score
+     * @param value for a set, the member itself; for a sorted set, the score
      */
     public record Element(String name, Value value) {}
 
@@ -35,7 +35,7 @@ public record KeyContent(List<Element> elements) {
      * @param isWhole whether nothing was cut off
      */
     public record Value(List<Form> forms, String text, NodeReply.Text stored, boolean isWhole) {
-        /** Whether a person can change the text, and programs can still read it. Text fields would lose the ends of Windows' lines. */
+        /** Whether the value can be edited as text without corrupting it. Text fields would drop the CR of Windows line endings. */
         public boolean isEditable() {
             return isWhole
                     && text.indexOf('\r') < 0

@@ -7,19 +7,19 @@ import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What a server tells of a key without its value.
+ * A key's metadata, without its value.
  *
- * @param slot empty where there are none
+ * @param slot empty outside a cluster
  * @param node that has the key, or would have it
  * @param facts empty if there is no such key
  */
 public record KeyDetails(KeyId key, OptionalInt slot, NodeAddress node, Optional<Facts> facts) {
     /**
-     * A key that exists.
+     * The metadata of an existing key.
      *
-     * @param typeName as the server calls it, such as {@code zset}, or that of a module
-     * @param bytes that it takes in memory, estimated from some of its elements
-     * @param size elements, fields or entries; of a string its length in bytes; -1 if the server does not tell
+     * @param typeName as the server calls it, such as {@code zset}, or a module's type
+     * @param bytes memory usage, estimated from some of its elements
+     * @param size elements, fields or entries; for a string, its length in bytes; -1 if the server does not report it
      * @param encoding how the server stores it, such as {@code listpack}
      * @param ttlMillis until it expires; empty for never
      */

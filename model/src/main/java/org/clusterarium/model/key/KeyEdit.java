@@ -10,8 +10,8 @@ import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.KeyName;
 
 /**
- * The commands of a change. The server first answers {@link #questions}, and watches the key from then on. It then carries out the {@link #commands} together,
- * or none of them if a client was quicker.
+ * Builds the commands for a {@link KeyChange}. First {@link #questions} WATCH the key and read its state. Then the {@link #commands} run in one transaction, which
+ * aborts if another client has changed the key.
  */
 public final class KeyEdit {
     private static final int TYPE = 2;
@@ -25,7 +25,7 @@ public final class KeyEdit {
     private final KeyId key;
     private final KeyChange change;
 
-    /** @param hasSlots whether another name may lead to another server */
+    /** @param hasSlots whether this is a cluster, where a rename must stay in the same slot */
     public KeyEdit(KeyId key, KeyChange change, boolean hasSlots) {
         this.key = key;
         this.change = change;
@@ -45,7 +45,7 @@ public final class KeyEdit {
         return KeyQuestions.command(name, key, arguments);
     }
 
-    /** The state that the change begins with, and to which it can be undone. */
+    /** Returns the commands that watch the key and read its current state, which is needed for checks and undo. */
     public List<NodeCommand> questions() {
         List<NodeCommand> questions = new ArrayList<>(List.of(
                 NodeCommand.of("UNWATCH"),
@@ -69,7 +69,7 @@ public final class KeyEdit {
     }
 
     /**
-     * What is to be carried out in one piece.
+     * Returns the commands to run in one transaction.
      *
      * @throws KeyRefusedException if the state does not permit it
      */
@@ -98,7 +98,7 @@ public final class KeyEdit {
         };
     }
 
-    /** Servers delete keys that expire in the past. */
+    /** Returns the expiry time, or refuses if it has passed: the server would delete the key. */
     private static long later(long atMillis, List<NodeReply> state) {
         long nowSeconds = state.get(TIME).texts().stream()
                 .findFirst()
@@ -120,7 +120,7 @@ public final class KeyEdit {
         throw new KeyRefusedException(KeyProblem.TOO_LARGE_TO_UNDO);
     }
 
-    /** Without its last element, a key is gone with all that it had. */
+    /** Whether the change removes the last element, which deletes the whole key, including its expiry. */
     private static boolean isLast(KeyChange.Put put, List<NodeReply> state) {
         return put.after().isEmpty()
                 && put.type() != KeyType.STRING
@@ -163,7 +163,7 @@ public final class KeyEdit {
         };
     }
 
-    /** HSET alone makes a field permanent. */
+    /** Returns the commands that set a hash field and keep its expiry, which HSET alone would remove. */
     private List<NodeCommand> field(KeyChange.Put put, byte[] name, byte[] value, List<NodeReply> state) {
         long expires = put.before().isPresent() ? fieldExpiry(state) : put.expiresAtMillis();
         NodeCommand set = command("HSET", name, value);
@@ -186,11 +186,11 @@ public final class KeyEdit {
     }
 
     /**
-     * What was done.
+     * Checks the replies and returns the completed change with its undo.
      *
-     * @param state before
-     * @param results of the commands
-     * @throws KeyRefusedException if the server did not do it
+     * @param state the replies that describe the key before the change
+     * @param results the replies to the commands
+     * @throws KeyRefusedException if the server did not make the change
      */
     public KeyChange.Done done(List<NodeReply> state, List<NodeReply> results) {
         for (NodeReply result : results) {

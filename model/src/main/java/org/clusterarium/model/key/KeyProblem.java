@@ -1,29 +1,29 @@
 package org.clusterarium.model.key;
 
-/** Why something was not done with a key. */
+/** Why an operation on a key was refused or has failed. */
 public enum KeyProblem {
     /** No master serves its slot. */
     NO_MASTER,
     /** Sentinels watch several masters, and any of them can have a key of this name. */
     SEVERAL_MASTERS,
-    /** The words of the server are told besides. */
+    /** The server replied with an error, which is in the exception's details. */
     REFUSED,
-    /** Whether it did what was wanted is unknown. The reason is told besides. */
+    /** No reply came, so it is unknown whether the command ran. The reason is in the exception's details. */
     NO_ANSWER,
     READ_ONLY,
     NO_SUCH_KEY,
     NO_SUCH_ELEMENT,
-    /** Both slots are told besides. */
+    /** The new name is in another slot. Both slots are in the exception's details. */
     OTHER_SLOT,
     NAME_IS_TAKEN,
     /** A client has changed it since the user saw it. */
     CHANGED_MEANWHILE,
-    /** Such a key has nothing that can be changed in this way. */
+    /** The key's type does not support this change. */
     OTHER_TYPE,
-    /** A copy would hold up the server. */
+    /** Copying the value for undo would block the server. */
     TOO_LARGE_TO_UNDO,
-    /** To read it would hold up the server. */
+    /** Reading the value would block the server. */
     TOO_LARGE_TO_READ,
-    /** The time at which it expires has passed. */
+    /** The requested expiry time has already passed. */
     EXPIRED
 }

@@ -13,18 +13,18 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.KeyName;
 
-/** What is asked about a key, and what the answers mean. No command reads more of a value than a server copies in a moment. */
+/** Builds the commands that inspect a key, and parses their replies. No command reads so much of a value that it blocks the server. */
 public final class KeyQuestions {
-    /** The most bytes of a string that are read. */
+    /** The maximum number of bytes that are read from a string. */
     public static final int LONGEST_TEXT = 64 << 10;
 
     private static final int SAMPLES = 100;
     private static final int MAX_ELEMENTS = 20;
     private static final String MAX_ARRAY_INDEX = "18446744073709551614";
-    /** That a server copies or serialises in less than 10 ms. */
+    /** The largest value that a server can copy or serialise in less than 10 ms. */
     public static final long MAX_BYTES = 1 << 20;
 
-    /** Servers return all of them, however few are wanted. */
+    /** Encodings for which servers return all elements, regardless of COUNT. */
     private static final Set<String> IN_ONE_PIECE = Set.of("listpack", "ziplist", "intset");
 
     private KeyQuestions() {}
@@ -32,24 +32,24 @@ public final class KeyQuestions {
     /** An element as it is stored. */
     public record Stored(byte[] name, byte[] value) {}
 
-    /** @param arguments behind the key: texts, numbers or bytes */
+    /** @param arguments that follow the key: texts, numbers or bytes */
     static NodeCommand command(String name, KeyId key, Object... arguments) {
         return NodeCommand.of(Stream.of(name.split(" "), new Object[] {key.bytes()}, arguments)
                 .flatMap(Arrays::stream)
                 .toArray());
     }
 
-    /** Bytes, estimated from some of the elements. */
+    /** Returns MEMORY USAGE for the key, which estimates its bytes from a sample of elements. */
     public static NodeCommand memory(KeyId key) {
         return command("MEMORY USAGE", key, "SAMPLES", SAMPLES);
     }
 
-    /** Type, time to live, encoding and memory. */
+    /** Returns the commands for the key's type, time to live, encoding and memory. */
     public static List<NodeCommand> about(KeyId key) {
         return List.of(command("TYPE", key), command("PTTL", key), command("OBJECT ENCODING", key), memory(key));
     }
 
-    /** Empty for types of modules. */
+    /** Returns the command for the key's length or element count; empty for module types. */
     public static Optional<NodeCommand> size(KeyId key, KeyType type) {
         String name = switch (type) {
             case STRING -> "STRLEN";
@@ -84,12 +84,12 @@ public final class KeyQuestions {
                 ttl < 0 ? OptionalLong.empty() : OptionalLong.of(ttl)));
     }
 
-    /** The number that was answered; -1 for anything else. */
+    /** Returns the value of an integer reply; -1 for any other reply. */
     public static long whole(NodeReply reply) {
         return reply instanceof NodeReply.Int number ? number.value() : -1;
     }
 
-    /** The first elements; empty if even a few are too much, or the type has none. */
+    /** Returns the command that reads the first elements; empty if even a few are too large, or the type has none. */
     public static Optional<NodeCommand> first(KeyId key, KeyDetails.Facts facts) {
         if (facts.type() == KeyType.STRING) {
             return Optional.of(command("GETRANGE", key, 0, LONGEST_TEXT - 1));
@@ -111,7 +111,7 @@ public final class KeyQuestions {
         };
     }
 
-    /** A single element; empty for types that have none with a name. Of a string as much as can be copied. */
+    /** Returns the command that reads one element; empty for types without named elements. A string is read up to the size limit. */
     public static Optional<NodeCommand> element(KeyId key, KeyType type, String name) {
         byte[] bytes = KeyName.bytes(name);
         return switch (type) {
@@ -124,12 +124,12 @@ public final class KeyQuestions {
         };
     }
 
-    /** How many bytes the answer to {@link #element} would have; empty if the server cannot tell. */
+    /** Returns the command for the length in bytes of the reply to {@link #element}; empty if the type has no such command. */
     public static Optional<NodeCommand> length(KeyId key, KeyType type, String name) {
         return type == KeyType.HASH ? Optional.of(command("HSTRLEN", key, KeyName.bytes(name))) : Optional.empty();
     }
 
-    /** Reads the answer to {@link #element}: the value, of a member of a set the member itself. */
+    /** Parses the reply to {@link #element}. For a set, the value is the member itself. */
     public static Optional<NodeReply.Text> value(KeyType type, String name, NodeReply reply) {
         if (type == KeyType.SET) {
             return reply.equals(new NodeReply.Int(1))

@@ -2,14 +2,14 @@ package org.clusterarium.model.key;
 
 import java.util.List;
 
-/** Nothing was changed. */
+/** Thrown when an operation on a key is refused or fails. Nothing was changed, except possibly with {@link KeyProblem#NO_ANSWER}. */
 public final class KeyRefusedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final KeyProblem problem;
     private final transient List<Object> details;
 
-    /** @param details as the problem says */
+    /** @param details as documented for each {@link KeyProblem} */
     public KeyRefusedException(KeyProblem problem, Object... details) {
         super(problem + " " + List.of(details));
         this.problem = problem;

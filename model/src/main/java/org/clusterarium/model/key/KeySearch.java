@@ -14,12 +14,12 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param pattern of their names, with {@code *}, {@code ?} and {@code [ab]}, as SCAN knows it
  * @param slot only its keys; empty for the keys of all masters
- * @param most keys to find
- * @param perSecond most questions to each master in a second, each of which looks at about 1,000 names
+ * @param maximum number of keys to find
+ * @param perSecond maximum requests per second to each master; each scans about 1,000 names
  * @param withFacts whether the servers are asked for type, size and expiry of each key that is found
  */
 public record KeySearch(String pattern, OptionalInt slot, int database, int most, int perSecond, boolean withFacts) {
-    /** With fewer than 20 questions a second, a search takes less than a hundredth of a server's time. */
+    /** A low-impact request rate: below 20 requests per second, a search takes less than 1% of a server's time. */
     public static final int GENTLE = 15;
 
     public static final List<Column> COLUMNS = List.of(
@@ -36,18 +36,18 @@ public record KeySearch(String pattern, OptionalInt slot, int database, int most
         }
     }
 
-    /** Hears of keys as they are found; called by one thread at a time. */
+    /** Receives keys as they are found; called by one thread at a time. */
     public interface Listener {
         void found(Match key);
 
-        /** @param seen of all keys, roughly */
+        /** @param seen approximate number of keys scanned so far */
         void reached(long seen, long all);
 
-        /** False ends the search. */
+        /** Whether to continue; false ends the search. */
         boolean isWanted();
     }
 
-    /** The largest first; those without a size by name. */
+    /** Returns the matches as a table, the largest first. Keys without a size are sorted by name. */
     public static Table table(List<Match> found) {
         List<List<Object>> rows = new ArrayList<>();
         for (Match one : found) {

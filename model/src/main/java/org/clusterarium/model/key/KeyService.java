@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Looks at single keys of a deployment, and changes them. No command holds a server up for 10 ms. Safe to call from any thread; nothing blocks. Stages fail with
+ * Inspects and changes single keys of a deployment. No command blocks a server for 10 ms. Safe to call from any thread; nothing blocks. Stages fail with
  * {@link KeyRefusedException}.
  */
 public interface KeyService {
-    /** Everything but the value. */
+    /** Reads the key's metadata, but not its value. */
     CompletionStage<KeyDetails> describe(KeyId key);
 
     /** Reads the first elements, because a person has asked to see them. */
@@ -22,9 +22,9 @@ public interface KeyService {
      */
     CompletionStage<Optional<KeyContent.Element>> element(KeyDetails key, String name);
 
-    /** Needs a connection that may change something. */
+    /** Applies a change to the key. Needs a connection that is not read-only. */
     CompletionStage<KeyChange.Done> change(KeyId key, KeyChange change);
 
-    /** Looks through all keys. The stage ends when all were seen, enough were found, or the listener has had enough. */
+    /** Scans the keys. The stage completes when all were scanned, enough were found, or the listener stops the search. */
     CompletionStage<Void> search(KeySearch search, KeySearch.Listener listener);
 }

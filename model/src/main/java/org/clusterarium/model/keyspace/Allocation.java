@@ -1,6 +1,6 @@
 package org.clusterarium.model.keyspace;
 
-/** What the memory allocator of servers (jemalloc) takes for a request. */
+/** Computes how many bytes the servers' allocator (jemalloc) reserves for a requested size. */
 final class Allocation {
     /** Shorter strings have the shortest header. */
     static final int SHORT = 32;
@@ -11,7 +11,7 @@ final class Allocation {
 
     private Allocation() {}
 
-    /** Up to 128 bytes in steps of 16; from there on, four steps for each doubling. */
+    /** Rounds a size up as jemalloc does: in steps of 16 up to 128 bytes, then in four steps for each doubling. */
     static long of(long bytes) {
         if (bytes <= EVEN_STEPS) {
             return bytes <= SMALLEST ? SMALLEST : (bytes + STEP - 1) & -STEP;

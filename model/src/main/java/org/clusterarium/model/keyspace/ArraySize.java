@@ -8,7 +8,7 @@ public final class ArraySize {
     private static final int SLICE_BITS = 12;
     /** A slice with more elements has room for every index between its first and its last one. */
     private static final int MAX_SPARSE = 10;
-    /** Longer texts need memory of their own. */
+    /** Longer texts need a separate allocation. */
     private static final int MAX_INLINE_BYTES = 7;
 
     private static final int MAX_DIRECTORY_SLICES = 2_048;
@@ -55,7 +55,7 @@ public final class ArraySize {
         inSlice = 0;
     }
 
-    /** The server doubles such a table when it is full. */
+    /** Returns the bytes of a pointer table for this many entries. The server doubles the table when it is full. */
     private static long pointers(long count) {
         return HEADER_BYTES + Long.BYTES * Long.highestOneBit(2 * count - 1);
     }

@@ -2,7 +2,7 @@ package org.clusterarium.model.keyspace;
 
 import java.util.Arrays;
 
-/** Some keys of a file as plain numbers, for there are millions: one thread reads them, another one adds them up. Not for several threads at once. */
+/** A batch of keys from a file, stored in primitive arrays because there are millions. One thread fills it, and another sums it up. Not thread-safe. */
 public final class KeyBatch {
     private static final int MAX_KEYS = 4096;
     private static final int TYPICAL_NAMES = 128 << 10;
@@ -36,7 +36,7 @@ public final class KeyBatch {
         return keys == MAX_KEYS || keys > 0 && ends[keys - 1] > MAX_NAME_BYTES;
     }
 
-    /** Makes room for a name that is then written to {@link #names}; returns where. */
+    /** Reserves room for the next name in {@link #names}, and returns the offset at which to write it. */
     public int name(int length) {
         int from = keys == 0 ? FIRST : ends[keys - 1];
         int needed = from + length + Long.BYTES;

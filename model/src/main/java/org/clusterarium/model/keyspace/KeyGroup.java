@@ -10,17 +10,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that have something in common.
+ * The number and memory of keys that share a property, such as a type, prefix or slot.
  *
- * @param name of what they have in common
- * @param bytes that they take of the memory of their servers
+ * @param name of the shared property
+ * @param bytes that the keys use on their servers
  */
 public record KeyGroup(String name, long keys, long bytes) {
     /** The largest first. */
     public static final Comparator<KeyGroup> BY_MEMORY =
             Comparator.comparingLong(KeyGroup::bytes).reversed().thenComparing(KeyGroup::name);
 
-    /** All of them together. */
+    /** Returns the total of the groups as one group. */
     static KeyGroup sum(String name, Iterable<KeyGroup> groups) {
         long keys = 0;
         long bytes = 0;
@@ -32,9 +32,9 @@ public record KeyGroup(String name, long keys, long bytes) {
     }
 
     /**
-     * What groups have more than groups of the same names had earlier; negative for less. A group that is missing counts as empty.
+     * Returns the growth of each group since an earlier list, matched by name; negative if it shrank. A missing group counts as empty.
      *
-     * @return those that differ, the largest growth first
+     * @return the groups that differ, the largest growth first
      */
     public static List<KeyGroup> growth(List<KeyGroup> before, List<KeyGroup> now) {
         Map<String, KeyGroup> left = new HashMap<>();
@@ -50,10 +50,10 @@ public record KeyGroup(String name, long keys, long bytes) {
     }
 
     /**
-     * Adds groups to their parents that the other report has left out, because they were too small there.
+     * Merges into its parent each group that the other report may have omitted as too small.
      *
      * @param others names of the groups of the other report
-     * @param most bytes that a group may have had there without being listed
+     * @param most the largest size in bytes that the other report does not list
      */
     static List<KeyGroup> folded(List<KeyGroup> groups, Set<String> others, long most) {
         Map<String, KeyGroup> folded = new LinkedHashMap<>();

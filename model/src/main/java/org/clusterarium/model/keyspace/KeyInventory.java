@@ -2,7 +2,7 @@ package org.clusterarium.model.keyspace;
 
 import java.util.List;
 
-/** All keys of some files or servers, and what could be read of each. */
+/** A report on all keys of some files or servers, with how much of each source could be read. */
 public record KeyInventory(KeyReport report, List<KeySource> sources) {
     public KeyInventory {
         sources = List.copyOf(sources);

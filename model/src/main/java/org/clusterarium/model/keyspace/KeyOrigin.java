@@ -2,12 +2,12 @@ package org.clusterarium.model.keyspace;
 
 import java.util.List;
 
-/** Where keys are read. */
+/** The source of a key analysis: live servers or RDB files. */
 public sealed interface KeyOrigin {
     /**
      * The servers of the deployment, one of each shard. Each forks once.
      *
-     * @param alsoMasters whether masters are read that have no good replica
+     * @param alsoMasters whether to read a master if it has no usable replica
      */
     record Servers(boolean alsoMasters) implements KeyOrigin {}
 

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the keys of some servers have in common. All sums are exact; sizes are estimates of what MEMORY USAGE tells. Each key is in one group of each list, and
- * groups without keys are left out.
+ * Key counts and memory of some servers, grouped by type, prefix, size, lifetime and slot. All sums are exact; sizes are estimates of MEMORY USAGE. Each key is in
+ * one group of each list, and groups without keys are left out.
  *
  * @param all keys together
  * @param types named as {@link KeyType}
- * @param prefixes the largest first. A star stands for an id. Those with less than a thousandth of the memory count for the prefix that they begin with, and
- *     all others for the one whose name is empty
+ * @param prefixes the largest first. A star stands for an id. Prefixes with less than 0.1% of the memory are merged into their parent, and finally into the group
+ *     with the empty name
  * @param sizes named as {@link SizeClass}
  * @param lifetimes named as {@link Lifetime}
  * @param slots by number
@@ -27,13 +27,13 @@ public record KeyReport(
         List<KeyGroup> lifetimes,
         List<KeyGroup> slots,
         List<LargeKey> largest) {
-    /** Part of the memory from which on a prefix has a group of its own. */
+    /** A prefix gets its own group if it has at least 1/1,000 of the memory. */
     static final int SMALLEST_PREFIX = 1_000;
 
-    /** Part of the memory from which on a slot is worth a move. */
+    /** A slot is worth moving if it has at least 1/20 of the memory. */
     private static final int HEAVY_SLOT = 20;
 
-    /** What each prefix has more than in an earlier report. A prefix that one report lists and the other one does not is added to its parent, unless it has grown. */
+    /** Returns the growth of each prefix since an earlier report. A prefix that only one report lists is added to its parent, unless it has grown. */
     public List<KeyGroup> prefixGrowth(KeyReport before) {
         return KeyGroup.growth(
                 KeyGroup.folded(before.prefixes, names(prefixes), leastListed()),

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.HashSlot;
 
-/** Adds up keys in limited memory. Each thread has its own, and they are put together at the end. Not for several threads at once. */
+/** Sums up keys in bounded memory. Each thread has its own tally, and they are merged at the end. Not thread-safe. */
 public final class KeyTally {
     /** How many of the largest keys of each type are kept. */
     private static final int LARGEST = 10;
@@ -27,10 +27,10 @@ public final class KeyTally {
     private final List<List<LargeKey>> largest = IntStream.range(0, TYPES)
             .<List<LargeKey>>mapToObj(type -> new ArrayList<>())
             .toList();
-    /** Smaller keys of a type are not among the largest. */
+    /** The size, per type, that a key must exceed to be among the largest. */
     private final long[] limits = new long[TYPES];
 
-    /** Keys and their bytes in turns, so that both are in the same line of the processor's cache. */
+    /** Key counts and bytes, interleaved so that both values of a group share a cache line. */
     private record Sums(long[] both) {
         Sums(int groups) {
             this(new long[2 * groups]);
@@ -83,7 +83,7 @@ public final class KeyTally {
         limits[type] = keys.size() == LARGEST ? keys.getLast().bytes() : 0;
     }
 
-    /** Adds what another one has counted. */
+    /** Merges another tally into this one. */
     public void add(KeyTally other) {
         kinds.add(other.kinds);
         slots.add(other.slots);

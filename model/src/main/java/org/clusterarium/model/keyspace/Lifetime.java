@@ -1,6 +1,6 @@
 package org.clusterarium.model.keyspace;
 
-/** How long keys still live. */
+/** Classes of keys by their remaining time to live. */
 public enum Lifetime {
     /** No expiry. */
     FOREVER(Long.MAX_VALUE),

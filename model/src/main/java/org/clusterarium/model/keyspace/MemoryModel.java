@@ -3,17 +3,17 @@ package org.clusterarium.model.keyspace;
 import java.util.Map;
 
 /**
- * Estimates what MEMORY USAGE tells for a key. The constants are sizes of the server's structures: {@code objectComputeSize} in {@code object.c}, and
- * answers of real servers.
+ * Estimates what MEMORY USAGE returns for a key. The constants are sizes of the server's structures: {@code objectComputeSize} in {@code object.c}, and answers of
+ * real servers.
  */
 public enum MemoryModel {
     /** Redis 7.0, and older ones. */
     REDIS_7,
-    /** From 7.2 on, short lists are packed without a frame. */
+    /** From 7.2 on, short lists are a single listpack without a quicklist around it. */
     REDIS_8,
-    /** The name of a key lies beside its value. Sizes are not rounded. */
+    /** The key name is embedded in the value's object. Sizes are not rounded. */
     REDIS_8_6,
-    /** Tables of other layout. Names of keys are not counted if they do not fit into 64 bytes with their value. */
+    /** Hash tables have a different layout. Key names are not counted if they do not fit into 64 bytes with their value. */
     VALKEY_8,
     VALKEY_9;
 
@@ -33,7 +33,7 @@ public enum MemoryModel {
     private static final double SORTED_NODE = 53.3;
 
     private static final double HIGHER_LEVELS = 5.3;
-    /** The extra bytes of a field that expires by itself. */
+    /** The extra bytes of a hash field that has its own expiry. */
     private static final int EXPIRY = 22;
 
     private static final int EXPIRY_VALKEY = 36;
@@ -47,14 +47,14 @@ public enum MemoryModel {
 
     private static final int STREAM_NODE_VALKEY = 40;
     private static final int STREAM = 160;
-    /** What the server reserves for entries to come. */
+    /** Bytes that the server preallocates for future stream entries. */
     private static final int STREAM_ROOM = 4096;
 
     private static final int BUCKET = 64;
     private static final int BUCKET_ENTRIES = 7;
     private static final double OVERFLOW = 1.05;
 
-    /** The model for the server that wrote a file, by what the file tells of it. */
+    /** Selects the model for the server that wrote an RDB file, from the file's AUX fields. */
     public static MemoryModel of(Map<String, String> aux) {
         if (aux.containsKey("valkey-ver")) {
             return version(aux.get("valkey-ver")) < 900 ? VALKEY_8 : VALKEY_9;
@@ -63,7 +63,7 @@ public enum MemoryModel {
         return version < 702 ? REDIS_7 : version < 802 ? REDIS_8 : REDIS_8_6;
     }
 
-    /** Such as 702 for 7.2.4; 0 for what is no version. */
+    /** Converts a version such as 7.2.4 to 702; 0 if the text is not a version. */
     private static int version(String text) {
         String[] parts = text.split("\\.", -1);
         return parts.length > 1 && parts[0].matches("\\d{1,4}") && parts[1].matches("\\d{1,2}")

@@ -7,28 +7,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What names of keys have in common: everything up to the last separator, with a star in place of each id. So {@code user:17:cart} and
- * {@code user:18:cart} are both {@code user:*:cart}. Holds one prefix at a time, without making objects.
+ * Extracts the prefix of a key name: everything up to the last separator, with a star in place of each id. So {@code user:17:cart} and {@code user:18:cart} are both
+ * {@code user:*:cart}. Holds one prefix at a time, without allocating.
  */
 final class NamePrefix {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    /** Longer ones end at the last separator before. */
+    /** Maximum length of a prefix. Longer ones are cut at the last separator that fits. */
     private static final int LONGEST = 120;
 
     private static final int DIGIT = 1;
     private static final int HEX = 2;
     private static final int LETTER = 4;
     private static final int SEPARATOR = 8;
-    /** A longer part of hexadecimal digits is an id. */
+    /** A part of at least this many hexadecimal digits is an id. */
     private static final int HEX_ID = 8;
-    /** A longer part is an id if it has a digit. */
+    /** A part of at least this length is an id if it contains a digit. */
     private static final int ANY_ID = 16;
 
     private static final long MIX = 0x9e3779b97f4a7c15L;
     private static final byte[] KINDS = kinds();
 
     private final byte[] own = new byte[LONGEST + Long.BYTES];
-    /** Where the prefix stands: if it has no star, in the array with the names. Some bytes follow it there. */
+    /** The array that holds the prefix: the array of names itself if the prefix has no star. Spare bytes follow the prefix. */
     byte[] text = own;
 
     int start;
@@ -50,8 +50,8 @@ final class NamePrefix {
     }
 
     /**
-     * Takes everything before the last part of a name, or with its word if it is a counted one. This is the prefix if another name has the same one: a prefix
-     * has a star where this has an id.
+     * Fast path: selects the name without its last part, keeping a word before a trailing number. Ids are not replaced, so this is only valid if it equals a known
+     * prefix.
      */
     void beforeLast(byte[] name, int from, int to) {
         int part = to;
@@ -65,7 +65,7 @@ final class NamePrefix {
         length = (seen == DIGIT || (seen & DIGIT) == 0 ? part : endOfWord(name, part, to, false)) - from;
     }
 
-    /** Takes the prefix of a name, which eight more bytes of the array follow. */
+    /** Sets this to the prefix of a name. The array must have eight more bytes after the name. */
     void of(byte[] name, int from, int to) {
         boolean hasId = false;
         boolean isAfterId = false;
@@ -98,7 +98,7 @@ final class NamePrefix {
         return (seen & DIGIT) != 0 && (seen == DIGIT || length >= HEX_ID && (seen & LETTER) == 0 || length >= ANY_ID);
     }
 
-    /** A word after an id says what belongs to it, and a word before a number what it counts. Other names are those of single keys. */
+    /** Returns where the prefix ends in the last part. It keeps a word that follows an id or precedes a number; any other last part is dropped. */
     private static int endOfWord(byte[] name, int part, int to, boolean isAfterId) {
         int end = to;
         while (end > part && KINDS[name[end - 1] & 0xff] == DIGIT) {
@@ -112,7 +112,7 @@ final class NamePrefix {
         return end < to || isAfterId ? end : part;
     }
 
-    /** With stars. */
+    /** Copies the prefix into the own buffer, replacing each id with a star. */
     private void spell(byte[] name, int from, int to) {
         text = own;
         start = 0;
@@ -140,7 +140,7 @@ final class NamePrefix {
         }
     }
 
-    /** Braces stay, for they decide the slot. */
+    /** Writes a star for an id. Braces are kept, because hash tags decide the slot. */
     private void star(byte[] name, int from, int to) {
         if (name[from] == '{') {
             own[length++] = '{';
@@ -151,7 +151,7 @@ final class NamePrefix {
         }
     }
 
-    /** Takes a prefix that was one before. */
+    /** Loads a prefix that was extracted earlier. */
     void set(byte[] from, int at, int size) {
         System.arraycopy(from, at, own, 0, size);
         text = own;
@@ -159,7 +159,7 @@ final class NamePrefix {
         length = size;
     }
 
-    /** Becomes the prefix without its last part; one of a single part becomes empty. */
+    /** Removes the last part of the prefix. A prefix with a single part becomes empty. */
     void shorten() {
         length--;
         while (length > 0 && !isSeparator(length - 1)) {

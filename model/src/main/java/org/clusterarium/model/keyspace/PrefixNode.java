@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keys whose names begin alike, as a tree.
+ * A node in the tree of key name prefixes.
  *
- * @param name what they begin with; empty for all keys
- * @param keys and bytes with those of the children
+ * @param name the prefix; empty for all keys
+ * @param keys number of keys; like the bytes, it includes the children
  * @param children by longer prefixes, the largest first. Keys without a longer one are in a child of the same name.
  */
 public record PrefixNode(String name, long keys, long bytes, List<PrefixNode> children) {

@@ -5,29 +5,29 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds up keys by the prefix of their names, in limited memory. If there are too many prefixes, small ones are added to the prefix that they begin with, and
- * stay there for good. Each key therefore counts in one row, and every row is exact.
+ * Sums up keys by name prefix in bounded memory. If there are too many prefixes, small ones are permanently merged into their parent. Each key therefore counts in
+ * one row, and every row is exact.
  */
 final class PrefixTable {
     private static final int MAX = 1 << 15;
     private static final int PLACES = 4 * MAX;
-    /** The newest ones may still grow: keys of one slot follow each other in a file. */
+    /** Number of newest rows that are merged last. They may still grow, because the keys of one slot are adjacent in a file. */
     private static final int SPARED = MAX / 4;
-    /** What is below this part of the memory so far is small: half of what a report shows. */
+    /** A prefix is small if it has less than 1/2,000 of the memory so far: half the threshold of a report. */
     private static final int SMALL = 2_000;
 
-    /** Bits that remember what was given up, two for each prefix. */
+    /** Size of the Bloom filter that remembers merged prefixes, with two bits for each. */
     private static final int FORGOTTEN_BITS = 1 << 26;
 
     private final NamePrefix prefix = new NamePrefix();
-    /** Where to find a hash: one more than its row, or 0. */
+    /** The open-addressing hash index: each entry is a row number plus one, or 0 if free. */
     private final int[] places = new int[PLACES];
 
     private Rows rows = new Rows();
     private long total;
     private long[] forgotten = {};
 
-    /** In the order in which they came. */
+    /** The prefixes and their sums, in insertion order. */
     private static final class Rows {
         private final long[] hashes = new long[MAX];
         private final int[] ends = new int[MAX];
@@ -84,7 +84,7 @@ final class PrefixTable {
         return -1;
     }
 
-    /** The row for the prefix that was taken, or for what is left of it. */
+    /** Returns a row for the current prefix, or for its nearest ancestor that was not merged away. */
     private int newRow(long wanted) {
         if (rows.size == MAX) {
             byte[] text = Arrays.copyOfRange(prefix.text, prefix.start, prefix.start + prefix.length);
@@ -127,7 +127,7 @@ final class PrefixTable {
         forgotten[word(second)] |= 1L << second;
     }
 
-    /** Gives up small prefixes: the older ones, and if that is not enough, all. */
+    /** Merges small prefixes into their parents: first the older ones, and all if that is not enough. */
     private void shrink() {
         long least = total / SMALL + 1;
         giveUp(least, MAX - SPARED, SPARED);
@@ -135,10 +135,10 @@ final class PrefixTable {
     }
 
     /**
-     * Adds small prefixes to those that they begin with, the longest first, until few enough are left.
+     * Merges small prefixes into their parents, the deepest first, until few enough rows are left.
      *
-     * @param least smaller ones are small, in bytes
-     * @param spared how many of the newest ones stay
+     * @param least prefixes with fewer bytes are small
+     * @param spared how many of the newest rows stay
      */
     private void giveUp(long least, int enough, int spared) {
         if (forgotten.length == 0) {
@@ -163,7 +163,7 @@ final class PrefixTable {
         return prefix.depth();
     }
 
-    /** Adds every row to the prefix that is left of it. */
+    /** Rebuilds the table, adding the rows of merged prefixes to their nearest remaining ancestor. */
     private void renew() {
         Rows before = rows;
         rows = new Rows();
@@ -182,7 +182,7 @@ final class PrefixTable {
         }
     }
 
-    /** Adds what another table has counted. What one of them has given up, both give up. */
+    /** Adds the counts of another table. A prefix that either table has merged into its parent is merged in the result. */
     void add(PrefixTable other) {
         total += other.total;
         if (other.forgotten.length > 0) {
@@ -197,10 +197,9 @@ final class PrefixTable {
     }
 
     /**
-     * The prefixes by memory, the largest first. Smaller ones than asked for count for the prefix that they begin with. Keys that are in no other group
-     * have one without a name.
+     * Returns the prefixes by memory, the largest first. Small prefixes are merged into their parent. The remaining keys form a group with an empty name.
      *
-     * @param least in bytes
+     * @param least minimum size of a group in bytes
      */
     List<KeyGroup> groups(long least) {
         giveUp(least, 0, 0);

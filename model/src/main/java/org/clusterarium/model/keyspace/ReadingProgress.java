@@ -1,20 +1,20 @@
 package org.clusterarium.model.keyspace;
 
-/** Hears how far the reading of keys is, and may end it; from any thread. */
+/** Receives progress while keys are read, and can cancel the reading. Called from any thread. */
 public interface ReadingProgress {
     /**
-     * Where the reading is.
+     * The current position of the reading.
      *
      * @param source file or server that is being read
-     * @param number of it, from 1
-     * @param of how many there are
-     * @param bytes read of it so far
+     * @param number of this source, from 1
+     * @param of total number of sources
+     * @param bytes read from this source so far
      */
     record Place(String source, int number, int of, long bytes) {}
 
     /** Called often; must be quick. */
     void reached(Place place);
 
-    /** Once this is false, the result is what was read until then. */
+    /** Whether to continue. Once this is false, the result covers only what was read so far. */
     boolean isWanted();
 }

@@ -1,8 +1,8 @@
 package org.clusterarium.model.keyspace;
 
-/** What a reader notes of a value in an RDB file, part by part, from which {@link MemoryModel} tells its memory. Not for several threads. */
+/** Collects the sizes of a value's parts while an RDB file is read. {@link MemoryModel} estimates the value's memory from them. Not thread-safe. */
 public final class ValueSize {
-    /** Longer fields do not lie beside their values. */
+    /** Maximum bytes of a hash field and its value that share one allocation. */
     private static final int MAX_JOINT = 128;
 
     private static final int NODE = 32;
@@ -15,7 +15,7 @@ public final class ValueSize {
     boolean isNumber;
 
     long elements;
-    /** Strings of a value that is not packed: the short ones as they are, all as the allocator rounds them, and fields together with their values. */
+    /** Bytes of the strings of an unpacked value, with only long ones rounded to allocation sizes. The next two fields round all strings, and field-value pairs. */
     long textBytes;
 
     long textMemory;
@@ -32,7 +32,7 @@ public final class ValueSize {
     long packMemory;
     long lastPack;
 
-    /** Fields of a hash that expire by themselves. */
+    /** Number of hash fields that have their own expiry. */
     long expiring;
 
     /** Entries of a stream that consumers have not acknowledged. */
@@ -54,7 +54,7 @@ public final class ValueSize {
         pending = 0;
     }
 
-    /** The value is a string, of which nothing else is noted. */
+    /** Records a string value; only its length and whether it is a number matter. */
     public void string(long bytes, boolean number) {
         elements = 0;
         length = bytes;
@@ -68,7 +68,7 @@ public final class ValueSize {
         nodeMemory += Allocation.of(NODE + Allocation.text(bytes));
     }
 
-    /** A field of a hash, or its value, in turns. */
+    /** Records a hash field or its value; calls alternate between the two. */
     public void half(long bytes) {
         text(bytes);
         if (field == NONE) {
@@ -99,12 +99,12 @@ public final class ValueSize {
         packMemory += lastPack;
     }
 
-    /** The last field expires by itself. */
+    /** Records that the last hash field has its own expiry. */
     public void expires() {
         expiring++;
     }
 
-    /** How many entries a stream has, which its packed parts do not say. */
+    /** Sets the number of entries of a stream, which cannot be derived from its packed parts. */
     public void entries(long count) {
         elements = count;
     }
@@ -114,7 +114,7 @@ public final class ValueSize {
         pending += count;
     }
 
-    /** Elements, fields or entries; 0 of a string. */
+    /** Number of elements, fields or entries; 0 for a string. */
     public long elements() {
         return elements;
     }

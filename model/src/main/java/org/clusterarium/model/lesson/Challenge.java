@@ -28,7 +28,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param checks each begins with the lab as the user has left it. Never empty
  */
 public record Challenge(OptionalInt moves, List<String> allowed, List<Check> checks) {
-    /** Lets the user choose the master of each replica. That is no move. */
+    /** The keyword that lets the user choose the master of each replica. This does not count as a move. */
     private static final String REPLICATE = "replicate";
 
     /** The simulator does the steps, lets the lab come to rest, and then expects the condition. */
@@ -38,7 +38,7 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     public sealed interface Verdict {
         record Solved(Check check, Timeline run) implements Verdict {}
 
-        /** @param run of the simulator, up to the moment at which it has looked */
+        /** @param run of the simulator, up to the moment of the check */
         record Missed(Check check, Timeline run) implements Verdict {}
 
         record WrongCount(int made, int wanted) implements Verdict {}
@@ -65,8 +65,8 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     /**
      * Reads a challenge.
      *
-     * @param firstLine number of its first line in its file, for problems
-     * @throws ExperimentProblem for a line that means nothing, and if the last line is no {@code expect}
+     * @param firstLine number of its first line in its file, for error messages
+     * @throws ExperimentProblem if a line is invalid, or the last line is not {@code expect}
      */
     public static Challenge read(String text, int firstLine) {
         OptionalInt moves = OptionalInt.empty();
@@ -120,7 +120,7 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
                 .toList();
     }
 
-    /** Why these moves are no attempt; empty if they keep the rules. */
+    /** Returns the verdict if these moves break the challenge's rules; empty otherwise. */
     public Optional<Verdict> objection(List<Fault> made, List<HostStatus> hosts) {
         Optional<Verdict> forbidden = made.stream()
                 .filter(move -> !allows(ExperimentText.line(move, hosts).orElse("")))

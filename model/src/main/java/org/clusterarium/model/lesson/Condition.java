@@ -14,14 +14,14 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** What an experiment waits for. */
+/** A condition that an experiment can wait for. */
 public enum Condition {
     /** A node does not answer another one: PFAIL or SDOWN. */
     SUSPECTED(
             "suspected",
             sight -> sight.published("+sdown")
                     || sight.happened(event -> event instanceof TraceEvent.Suspected it && it.suspected())),
-    /** Enough others agree: FAIL or ODOWN. */
+    /** Enough nodes or Sentinels agree on the failure: FAIL or ODOWN. */
     FAILED(
             "failed",
             sight -> sight.published("+odown")
@@ -71,17 +71,17 @@ public enum Condition {
         this.holds = holds;
     }
 
-    /** As an experiment names it. */
+    /** The condition's name in the text of an experiment. */
     public String text() {
         return text;
     }
 
-    /** Whether an experiment that waits for it is about what becomes of writes. */
+    /** Whether an experiment that waits for this condition is about write availability. */
     boolean isOfOutage() {
         return this != HEALED && this != MET && this != LINK_DOWN && this != LINKS_UP && this != DEMOTED;
     }
 
-    /** Whether it holds at the end of a timeline; events count from a moment on, in microseconds. */
+    /** Whether the condition holds at {@code nowMicros}. Only events since {@code sinceMicros} count. */
     public boolean holds(Timeline timeline, long sinceMicros, long nowMicros) {
         DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
         return holds.test(new Sight(now, timeline, sinceMicros, nowMicros, Light.of(now)));
@@ -98,9 +98,9 @@ public enum Condition {
     }
 
     /**
-     * What there is to see.
+     * The state of a lab against which conditions are tested.
      *
-     * @param sinceMicros when something was done last
+     * @param sinceMicros when the last action was taken
      */
     record Sight(DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<Light> lights) {
         boolean happened(Predicate<TraceEvent> wanted) {

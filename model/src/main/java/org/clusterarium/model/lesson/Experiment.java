@@ -26,7 +26,7 @@ import org.clusterarium.model.text.Records;
  * Empty lines and those that begin with {@code #} mean nothing. All other lines are described in {@code docs/lessons.md}.
  */
 public record Experiment(List<Step> steps) {
-    /** One line. */
+    /** One line of an experiment. */
     public sealed interface Step {}
 
     public record Do(Fault fault) implements Step {}
@@ -77,7 +77,7 @@ public record Experiment(List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** Whether it is about what becomes of writes, and not only about commands. */
+    /** Whether the experiment injects a fault or waits for an outage, instead of only running commands. */
     public boolean disturbs() {
         return steps.stream()
                 .anyMatch(step -> step instanceof Do
@@ -88,8 +88,8 @@ public record Experiment(List<Step> steps) {
     /**
      * Reads an experiment.
      *
-     * @param firstLine number of its first line in its file, for problems
-     * @throws ExperimentProblem for a line that means nothing
+     * @param firstLine number of its first line in its file, for error messages
+     * @throws ExperimentProblem if a line is invalid
      */
     public static Experiment read(String text, int firstLine) {
         List<Step> steps = new ArrayList<>();
@@ -113,7 +113,7 @@ public record Experiment(List<Step> steps) {
         private final String verb;
         private final List<String> words;
 
-        /** @param number of the line, for problems */
+        /** @param number of the line, for error messages */
         StepReader(String line, int number) {
             this.line = line;
             this.number = number;

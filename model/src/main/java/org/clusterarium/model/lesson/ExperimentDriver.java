@@ -11,7 +11,7 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Terminal;
 
-/** Carries an experiment out on a lab, step by step. For one thread. */
+/** Runs an experiment on a lab, step by step. Not thread-safe. */
 public final class ExperimentDriver {
     private final Deployment lab;
     private final Optional<Terminal> terminal;
@@ -23,7 +23,7 @@ public final class ExperimentDriver {
     /**
      * @param terminal for commands that are typed
      * @param thread runs a task on the thread that calls {@link #advance}
-     * @param failed told on that thread of a step that could not be carried out
+     * @param failed called on that thread if a step fails
      */
     public ExperimentDriver(
             Experiment experiment,
@@ -39,7 +39,7 @@ public final class ExperimentDriver {
         seen = List.of(run.done(), run.waitsFor(), run.isDone());
     }
 
-    /** What there is to see of a lab now. */
+    /** Returns the lab's current snapshot. */
     public static DeploymentSnapshot latest(Deployment lab) {
         return lab.timeline().snapshotAt(lab.nowMicros());
     }
@@ -53,17 +53,17 @@ public final class ExperimentDriver {
         return run;
     }
 
-    /** Goes on with the next step, though the last one waits for something. */
+    /** Skips the current wait and continues with the next step. */
     public void skip() {
         run.skip(lab.nowMicros());
     }
 
-    /** What it has led to so far. */
+    /** Returns the experiment's result so far. */
     public ExperimentRun.Result result() {
         return run.result(latest(lab), lab.nowMicros());
     }
 
-    /** What it has led to, if that is the latest news at a moment: it is over, and the user has caused no fault and sent no key since. */
+    /** Returns the result if the experiment had ended by that time, and the user had injected no fault and sent no key command since. */
     public Optional<ExperimentRun.Result> resultAt(long micros) {
         long end = run.endMicros().orElse(Long.MAX_VALUE);
         boolean isNews = end <= micros
@@ -73,7 +73,7 @@ public final class ExperimentDriver {
         return isNews ? Optional.of(run.result(lab.timeline().snapshotAt(micros), micros)) : Optional.empty();
     }
 
-    /** Does what is due now; returns whether it has gone on since the last call. */
+    /** Runs the step that is due; returns whether the experiment has progressed since the last call. */
     public boolean advance() {
         List<Object> before = seen;
         due().ifPresent(this::carryOut);
@@ -81,7 +81,7 @@ public final class ExperimentDriver {
         return !seen.equals(before);
     }
 
-    /** What is to be carried out next, once; empty while something is waited for. */
+    /** Returns the next step to run, each only once; empty while the experiment waits. */
     Optional<Experiment.Step> due() {
         try {
             return run.advance(latest(lab), lab.timeline(), lab.nowMicros());

@@ -1,6 +1,6 @@
 package org.clusterarium.model.lesson;
 
-/** A line that cannot be carried out. */
+/** Thrown for an invalid line in an experiment or challenge. */
 public final class ExperimentProblem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

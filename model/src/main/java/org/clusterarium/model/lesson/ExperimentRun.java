@@ -17,13 +17,13 @@ import org.clusterarium.model.trace.KeyJourney;
 import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.Timeline;
 
-/** An experiment on its way. Knows no clock: its driver reports the state again and again. */
+/** The state machine of a running experiment. It has no clock: its driver passes in the lab's state repeatedly. */
 public final class ExperimentRun {
-    /** What the lab says right after something was done is still from before. */
+    /** Snapshots taken within this time after an action are ignored, because they may still show the earlier state. */
     private static final long NEWS_MICROS = 600_000;
-    /** A cluster can look healthy for a moment between two troubles. */
+    /** How long "healed" must hold. A cluster can look healthy for a moment between two problems. */
     private static final long CALM_MICROS = 2_000_000;
-    /** A node that was just started is seen by then. */
+    /** How long to wait for a newly started node to appear. */
     private static final long TIMEOUT_MICROS = 10_000_000;
 
     private final Experiment experiment;
@@ -38,22 +38,22 @@ public final class ExperimentRun {
     private final List<Typed> typed = new ArrayList<>();
     private boolean isTyping;
     private boolean isStarting;
-    /** The next step waits until the picture has shown the way of a key. */
+    /** Whether the next step waits for the animation of a key's route to finish. */
     private boolean isShowingKey;
 
     private Optional<NodeAddress> started = Optional.empty();
 
-    /** What the last step left: later experiments on the same lab are not part of this one. */
+    /** The probe report and time at the end of the run. They keep later experiments on the same lab out of the result. */
     private record End(ProbeReport probe, long micros) {}
 
     /**
-     * What it led to.
+     * The effect of an experiment on writes.
      *
-     * @param outageMicros longest time in which some slot took no writes; 0 if all always did
-     * @param isDown whether some slot still took none at the end
+     * @param outageMicros longest time in which some slot accepted no writes; 0 if there was no outage
+     * @param isDown whether some slot still refused writes at the end
      * @param refused writes since the beginning
      * @param lost acknowledged writes that are gone; empty while that is unknown
-     * @param isEverywhere whether no slot took writes for most of that time; always so outside a cluster
+     * @param isEverywhere whether all slots refused writes for most of the outage; always so outside a cluster
      */
     public record Result(long outageMicros, boolean isDown, long refused, OptionalLong lost, boolean isEverywhere) {}
 
@@ -66,7 +66,7 @@ public final class ExperimentRun {
      */
     public record Typed(int step, String line, String output) {}
 
-    /** @param nodes tells the nodes that the lab has */
+    /** @param nodes supplies the lab's current nodes */
     public ExperimentRun(Experiment experiment, Supplier<List<LabNode>> nodes, DeploymentSnapshot now, long nowMicros) {
         this.experiment = experiment;
         this.nodes = nodes;
@@ -77,10 +77,10 @@ public final class ExperimentRun {
     }
 
     /**
-     * Goes on as far as it can; what it returns is to be done now. Call it again when there is something new to see.
+     * Advances as far as possible and returns the step to run now. Call it again whenever the lab's state changes.
      *
-     * @return a fault; a server to start, which must be told to {@link #started}; or a command, whose output must be told to {@link #printed}
-     * @throws IllegalArgumentException if the next step is about a node that is not there
+     * @return a fault; a server to start, to be reported to {@link #started}; or a command, whose output must be passed to {@link #printed}
+     * @throws IllegalArgumentException if the next step refers to a node that does not exist
      */
     public Optional<Experiment.Step> advance(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
         isShowingKey = KeyTrail.at(timeline, nowMicros)
@@ -134,7 +134,7 @@ public final class ExperimentRun {
         return Optional.empty();
     }
 
-    /** Empty while a node that it names may still be seen. */
+    /** Resolves the node references in a command. Empty while a named node is missing and the timeout has not passed. */
     private Optional<String> resolved(Experiment.Type step, DeploymentSnapshot now, long nowMicros) {
         try {
             return Optional.of(NodeReferences.resolve(step.line(), nodes.get(), now, started));
@@ -146,7 +146,7 @@ public final class ExperimentRun {
         }
     }
 
-    /** The server that was due is there. */
+    /** Reports that the requested server has started. */
     public void started(NodeAddress address, long nowMicros) {
         started = Optional.of(address);
         isStarting = false;
@@ -158,7 +158,7 @@ public final class ExperimentRun {
         return started;
     }
 
-    /** The command that was due has printed this; the next step may begin. */
+    /** Reports the output of the requested command, so that the next step may begin. */
     public void printed(String line, String output, long nowMicros) {
         typed.add(new Typed(next, line, output));
         isTyping = false;
@@ -171,7 +171,7 @@ public final class ExperimentRun {
         return List.copyOf(typed);
     }
 
-    /** Steps that are done. */
+    /** Number of completed steps. */
     public int done() {
         return next;
     }
@@ -201,12 +201,12 @@ public final class ExperimentRun {
         return next < experiment.steps().size();
     }
 
-    /** When it ended, on the clock of the lab; empty before. */
+    /** When the experiment ended, on the clock of the lab; empty while it runs. */
     public OptionalLong endMicros() {
         return end.map(known -> OptionalLong.of(known.micros())).orElse(OptionalLong.empty());
     }
 
-    /** Waits no longer for what may never happen. Does nothing while something is carried out. */
+    /** Skips the current {@code until} or {@code wait} step. Does nothing during other steps. */
     public void skip(long nowMicros) {
         if (waitsFor()
                 .filter(step -> step instanceof Experiment.Until || step instanceof Experiment.Wait)
@@ -220,12 +220,12 @@ public final class ExperimentRun {
         return (int) ((nowMicros - stepMicros) / 1_000_000);
     }
 
-    /** What is waited for now; empty if nothing is. */
+    /** The step that the run is waiting on; empty if there is none. */
     public Optional<Experiment.Step> waitsFor() {
         return hasSteps() && !isShowingKey ? Optional.of(experiment.steps().get(next)) : Optional.empty();
     }
 
-    /** What it has led to so far. */
+    /** Returns the experiment's result so far. */
     public Result result(DeploymentSnapshot now, long nowMicros) {
         ProbeReport probe = end.map(End::probe).orElse(now.probe());
         long until = end.map(End::micros).orElse(nowMicros);
@@ -235,7 +235,7 @@ public final class ExperimentRun {
                 longest, probe.isDown(), probe.refused() - before.refused(), lost, isEverywhere(probe, longest, until));
     }
 
-    /** A failover stops all slots for a moment, too: that is not what the outage is about. */
+    /** Whether the outage affected all slots. Outages shorter than half the longest are ignored, because a failover briefly stops all slots too. */
     private boolean isEverywhere(ProbeReport probe, long longestMicros, long untilMicros) {
         SlotSet down = SlotSet.EMPTY;
         for (ProbeReport.Outage outage : probe.outages()) {

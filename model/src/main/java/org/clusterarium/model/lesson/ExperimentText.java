@@ -11,11 +11,11 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** The lines of an experiment: those that can be written, and those that repeat what the user did by hand. */
+/** Generates experiment lines: suggestions to choose from, and a script of what the user did by hand. */
 public final class ExperimentText {
     private ExperimentText() {}
 
-    /** What was done to a lab so far, so that it can be done again: faults, and what they led to before the next one. Empty if nothing was done. */
+    /** Returns a script that repeats the faults injected into a lab so far, with the waits between them. Empty if there were none. */
     public static String of(Timeline timeline, DeploymentSnapshot now) {
         List<String> lines = new ArrayList<>();
         long before = -1;
@@ -53,7 +53,7 @@ public final class ExperimentText {
         return lines;
     }
 
-    /** Empty for a node that is gone: it has no name. */
+    /** Returns the experiment line for a fault; empty if its node no longer exists. */
     static Optional<String> line(Fault fault, List<HostStatus> hosts) {
         return fault instanceof Fault.OfNode ofNode
                 ? hosts.stream()

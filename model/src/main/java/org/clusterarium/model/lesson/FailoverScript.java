@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.watch.Deployment;
 
-/** How a cluster loses a host and gets it back, from one {@link Moment} worth looking at to the next. For one thread. */
+/** A scripted failover demo: kills a host and boots it again, advancing from one {@link Moment} to the next. Not thread-safe. */
 public final class FailoverScript {
     /** The host that dies. */
     public static final String VICTIM = "host02";
@@ -14,7 +14,7 @@ public final class FailoverScript {
     private final ExperimentDriver driver;
     private Optional<Experiment.Step> due = Optional.empty();
 
-    /** What has happened by then, and the lines that lead there from the moment before. */
+    /** A stage of the demo, with the experiment lines that lead to it from the previous stage. */
     public enum Moment {
         HEALTHY("writes flow", """
                 until writes go on
@@ -46,7 +46,7 @@ public final class FailoverScript {
             this.lines = lines;
         }
 
-        /** What is waited for. */
+        /** A description of the state that the script waits for. */
         public String text() {
             return text;
         }
@@ -57,7 +57,7 @@ public final class FailoverScript {
         }
     }
 
-    /** @param failed told of a step that could not be carried out, on any thread */
+    /** @param failed called, on any thread, if a step fails */
     public FailoverScript(Deployment lab, Consumer<Throwable> failed) {
         Experiment whole = Experiment.read(linesUpTo(Moment.HEALED), 1);
         driver = new ExperimentDriver(whole, lab, Optional.empty(), Runnable::run, failed);
@@ -70,7 +70,7 @@ public final class FailoverScript {
                 .collect(Collectors.joining());
     }
 
-    /** Goes on towards a moment, and not beyond it; returns whether it is there. Call it again whenever there is something new to see. */
+    /** Advances the script towards a moment, but not beyond it; returns whether it was reached. Call it again whenever the lab's state changes. */
     public boolean reaches(Moment goal) {
         if (due.isEmpty()) {
             due = driver.due();

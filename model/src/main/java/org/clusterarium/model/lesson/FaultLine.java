@@ -15,16 +15,16 @@ import org.clusterarium.model.lesson.Experiment.Step;
 import org.clusterarium.model.text.Records;
 
 /**
- * One way to write a kind of fault in an experiment: an example, in which hosts and figures are replaced.
+ * One syntax for a kind of fault in an experiment, defined by an example line whose hosts and numbers are placeholders.
  *
  * @param example one of {@link Fault.Line}
- * @param usual the first one of the same kind
+ * @param usual the first example of the same kind
  */
 record FaultLine(Class<?> kind, String example, String usual) {
     static final String ANY_HOST = "host01";
     private static final int PER_PERCENT = 10_000;
 
-    /** All ways to write a kind, those with the fewest figures first. */
+    /** Returns all syntaxes of a kind of fault, those with the fewest numbers first. */
     static List<FaultLine> of(Class<?> kind) {
         String[] examples = Objects.requireNonNull(
                         kind.getAnnotation(Fault.Line.class),
@@ -44,7 +44,7 @@ record FaultLine(Class<?> kind, String example, String usual) {
         return words(line).stream().filter(FaultLine::isFigure).count();
     }
 
-    /** Hosts may be called by their addresses. */
+    /** Whether a word is a number or a percentage. IP addresses do not match, because they may name hosts. */
     private static boolean isFigure(String word) {
         return word.matches("[+-]?[0-9]+(\\.[0-9]+)?%?");
     }
@@ -65,7 +65,7 @@ record FaultLine(Class<?> kind, String example, String usual) {
         return Fault.OfNode.class.isAssignableFrom(kind);
     }
 
-    /** In what its times are; empty if it has none. */
+    /** The unit of the times in this line; empty if it has none. */
     String unit() {
         boolean hasTime =
                 !isOfNode() && Arrays.stream(kind.getRecordComponents()).anyMatch(part -> part.getType() == long.class);
@@ -78,9 +78,9 @@ record FaultLine(Class<?> kind, String example, String usual) {
     }
 
     /**
-     * What a line means; empty if it is written otherwise.
+     * Parses a line; empty if it does not match this syntax.
      *
-     * @throws IllegalArgumentException for a figure out of its range
+     * @throws IllegalArgumentException if a number is out of range
      */
     Optional<Step> read(List<String> words) {
         List<String> expected = words(example);
@@ -138,7 +138,7 @@ record FaultLine(Class<?> kind, String example, String usual) {
                 .orElseThrow(() -> new IllegalStateException("No example of " + kind + ": " + example));
     }
 
-    /** Writes a fault of this kind, as far as the line can say it. */
+    /** Formats a fault of this kind in this syntax. Values without a placeholder are omitted. */
     String write(Fault fault) {
         List<Object> parts = Records.parts(fault);
         List<String> line = new ArrayList<>();

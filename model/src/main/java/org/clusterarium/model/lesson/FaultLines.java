@@ -12,7 +12,7 @@ import org.clusterarium.model.lesson.Experiment.Do;
 import org.clusterarium.model.lesson.Experiment.Step;
 import org.clusterarium.model.text.WireNames;
 
-/** All faults as lines of experiments. Each kind of fault says in its {@link Fault.Line} how it is written. */
+/** Parses and formats faults as experiment lines. Each kind of fault declares its syntax in its {@link Fault.Line}. */
 public final class FaultLines {
     private static final List<FaultLine> ALL = WireNames.kinds(Fault.class).values().stream()
             .flatMap(kind -> FaultLine.of(kind).stream())
@@ -28,7 +28,7 @@ public final class FaultLines {
     /**
      * Reads the words of a line.
      *
-     * @throws IllegalArgumentException saying what can be written, or which figure is out of its range
+     * @throws IllegalArgumentException naming the valid syntax, or the number that is out of range
      */
     static Step read(List<String> words) {
         return ALL.stream()
@@ -50,7 +50,7 @@ public final class FaultLines {
                 + units;
     }
 
-    /** The shortest line that says all of a fault; not for those of one node. */
+    /** Returns the shortest line that describes a fault completely. Not for faults of a single node. */
     public static String write(Fault fault) {
         List<FaultLine> lines = FaultLine.of(fault.getClass());
         return lines.stream()
@@ -65,7 +65,7 @@ public final class FaultLines {
         return FaultLine.of(fault.getClass()).getFirst().verb() + " " + host + " node " + number;
     }
 
-    /** Lines that make sense for these hosts in such a lab: host by host, and then those about all. */
+    /** Returns the fault lines that are possible in this kind of lab: first for each host, then those that name no host. */
     static List<String> examples(List<String> hosts, DeploymentKind kind) {
         List<FaultLine> possible = ALL.stream()
                 .filter(line -> !line.isOfNode())
@@ -81,9 +81,9 @@ public final class FaultLines {
     }
 
     /**
-     * Every fault that can be done to one host, with usual figures; not those that only heal others.
+     * Returns every fault that can be injected into one host, with default values. Faults that only heal others are left out.
      *
-     * @param lives whether something on it still runs
+     * @param lives whether any process on the host still runs
      */
     public static List<Fault> usual(String host, boolean lives) {
         ProcessState state = lives ? ProcessState.RUNNING : ProcessState.KILLED;

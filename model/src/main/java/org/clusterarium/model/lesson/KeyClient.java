@@ -14,7 +14,7 @@ import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.KeyFollower;
 
-/** The client in the picture of a lab. Like {@code redis-cli -c}, it follows redirections, and stays with the node that it asked last. */
+/** The client drawn in a lab's diagram. Like {@code redis-cli -c}, it follows redirections, and stays with the node that it asked last. */
 public final class KeyClient {
     private static final String KEY = "cart";
     private static final int FIRST_VALUE = 3;
@@ -35,7 +35,7 @@ public final class KeyClient {
         return "SET " + key + " " + value;
     }
 
-    /** Whether {@link #send} takes the line; see {@link KeyFollower#follows}. */
+    /** Whether {@link #send} accepts the line; see {@link KeyFollower#follows}. */
     public static boolean takes(String line) {
         try {
             List<byte[]> words = QuotedWords.bytes(line);
@@ -46,9 +46,9 @@ public final class KeyClient {
     }
 
     /**
-     * Sends a line such as {@code SET cart 3}. The timeline of the lab gets what becomes of it. Nothing is sent to a deployment that follows no keys.
+     * Sends a line such as {@code SET cart 3}. The outcome appears in the lab's timeline. Nothing is sent to a deployment that follows no keys.
      *
-     * @throws IllegalArgumentException if it does not {@link #takes take} the line
+     * @throws IllegalArgumentException if it does not {@link #takes accept} the line
      */
     public static void send(Deployment lab, String line) {
         if (!takes(line)) {

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * Names for nodes in commands that are written before their lab is there: {@code {1}} is {@code ip:port} of the first node, counted host by host, and
+ * Resolves placeholders for nodes in commands that are written before their lab exists. {@code {1}} is {@code ip:port} of the first node, counted host by host, and
  * {@code {1.ip}}, {@code {1.port}} and {@code {1.id}} are its parts. {@code {s1}} is the first Sentinel, and {@code {new}} the server that was started last.
  */
 public final class NodeReferences {
@@ -24,7 +24,7 @@ public final class NodeReferences {
     private record Place(NodeAddress address, String id) {}
 
     /**
-     * Puts the present values in place of the names.
+     * Replaces the placeholders with their current values.
      *
      * @param nodes of the lab: a server that is in no cluster yet has a number, too
      * @param now for the Sentinels
@@ -37,7 +37,7 @@ public final class NodeReferences {
         return names.replaceAll(name -> Matcher.quoteReplacement(value(name, nodes, now, started)));
     }
 
-    /** Puts the present values in place of the names, before the line is typed. It stays as it is if it names a node that a step before will start. */
+    /** Resolves the placeholders for display, before the line is typed. Returns it unchanged if it names a node that is not started yet. */
     public static String preview(String line, Deployment lab, Optional<NodeAddress> started) {
         try {
             return resolve(line, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started);

@@ -22,7 +22,7 @@ public record TypedCommand(
     private static final int MAX_REDIRECTIONS = 5;
     private static final Pattern REDIRECTION = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d+)");
 
-    /** Returns what is printed. */
+    /** Sends the command and returns the output as {@code redis-cli} would print it. */
     public CompletionStage<String> send() {
         return send(line.server(), line.before(), line.follows() ? MAX_REDIRECTIONS : 0)
                 .thenApply(printed -> printed.replace("\r", "").stripTrailing());
@@ -37,7 +37,7 @@ public record TypedCommand(
     private CompletionStage<String> follow(NodeAddress from, NodeReply reply, int redirections) {
         Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Error failure ? failure.message() : "");
         if (reply instanceof NodeReply.Unreachable && line.command().words().equals("SHUTDOWN")) {
-            // a server that obeys does not answer
+            // a server that shuts down does not reply
             return CompletableFuture.completedStage("");
         }
         if (redirections == 0 || !elsewhere.matches()) {

@@ -9,7 +9,7 @@ import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * A line of a terminal, taken apart.
+ * A parsed command line of {@code redis-cli} or {@code clusterarium}.
  *
  * @param words of the command; for a command about a whole cluster, the arguments of this program
  * @param options of {@code redis-cli}, each with its value or without one
@@ -17,11 +17,11 @@ import org.clusterarium.model.topology.NodeAddress;
 public record TypedLine(List<String> words, Map<String, String> options, boolean isAboutCluster) {
     private static final List<String> WITH_VALUE = List.of("-h", "-p", "-a", "--pass", "--user", "-n");
     private static final List<String> ALONE = List.of("-c", "--no-auth-warning", "--raw");
-    /** The user is not asked again: the line stands in a lesson. */
+    /** Subcommands that ask for confirmation. They get {@code --yes}, because the line comes from a lesson. */
     private static final List<String> CHANGING =
             List.of("create", "fix", "reshard", "rebalance", "add-node", "del-node", "remove-node", "import");
 
-    /** @throws IllegalArgumentException if it is no line that can be carried out here */
+    /** @throws IllegalArgumentException if the line is not supported here */
     public static TypedLine of(String line) {
         List<String> words = new ArrayList<>(QuotedWords.of(line));
         if (words.removeFirst().equals("clusterarium")) {
@@ -80,17 +80,17 @@ public record TypedLine(List<String> words, Map<String, String> options, boolean
         return Optional.ofNullable(options.get("-a")).or(() -> Optional.ofNullable(options.get("--pass")));
     }
 
-    /** Empty for the default user. */
+    /** The value of {@code --user}; empty for the default user. */
     public String user() {
         return options.getOrDefault("--user", "");
     }
 
-    /** Whether the command goes where the cluster sends it. */
+    /** Whether redirections are followed ({@code -c}). */
     boolean follows() {
         return options.containsKey("-c");
     }
 
-    /** What has to be sent first. */
+    /** The commands to send first: SELECT if {@code -n} is given. */
     List<NodeCommand> before() {
         return options.containsKey("-n") ? List.of(NodeCommand.of("SELECT", options.get("-n"))) : List.of();
     }

@@ -27,7 +27,7 @@ public final class CommandKeys {
     /** @param last counts from the end if it is negative */
     private record Range(int first, int last, int step) {}
 
-    /** Takes the answers of both sides to COMMAND. */
+    /** Creates the lookup from the COMMAND replies of source and target. */
     public CommandKeys(NodeReply source, NodeReply target) {
         places = KeyPlaces.parse(source);
         for (NodeReply command : source.items()) {
@@ -53,7 +53,7 @@ public final class CommandKeys {
         return fields.get(position) instanceof NodeReply.Int whole ? (int) whole.value() : 0;
     }
 
-    /** Whether the target can run it. */
+    /** Whether the target can run the command. */
     boolean isKnown(String name) {
         return ofTarget.contains(name);
     }
@@ -63,7 +63,7 @@ public final class CommandKeys {
         ofTarget.remove(name);
     }
 
-    /** The keys that it reads or writes; none for commands such as FLUSHALL. */
+    /** Returns the keys that a command reads or writes; none for commands such as FLUSHALL. */
     public List<Key> of(int database, NodeCommand command) {
         String name = command.name();
         Range range = ranges.get(name);

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.parse.ReportedVersion;
 
 /**
- * What one side of a migration has and can do.
+ * The data, versions and capabilities of one side of a migration.
  *
  * @param versions of its masters
  * @param keys by database
- * @param databases how many it can have
+ * @param databases how many databases it supports
  * @param modules names of those that are loaded
  * @param libraries names of its function libraries
  * @param hasFieldExpiry whether it knows HPEXPIREAT
@@ -44,23 +44,23 @@ public record Inventory(
         Optional<String> unnamedMaster) {
 
     /**
-     * The ACL users of the masters, as far as they tell them.
+     * The ACL users of the masters, as far as the masters report them.
      *
      * @param names without the {@link MigrationUsers}
-     * @param writingBySelector those that a switch cannot make read-only
+     * @param writingBySelector users that can write through an ACL selector, so that a switch cannot make them read-only
      * @param isOpen whether clients need no password
-     * @param hasBackups whether a switch has taken rights away that were not given back
+     * @param hasBackups whether a switch has revoked permissions that were not restored
      */
     public record Users(Set<String> names, Set<String> writingBySelector, boolean isOpen, boolean hasBackups) {}
 
-    /** How far the clock of a server is ahead of this computer's, in milliseconds. The time of the question leaves a range. */
+    /** How far a server's clock is ahead of this computer's, in milliseconds. It is a range because of the round-trip time. */
     public record Clock(String server, long minAheadMillis, long maxAheadMillis) {}
 
     /**
      * The memory of one master.
      *
      * @param slots how many it has
-     * @param dataBytes that its keys take
+     * @param dataBytes memory used by its keys
      * @param mostBytes {@code maxmemory}; 0 for no limit
      * @param evicts whether it deletes keys at the limit
      */

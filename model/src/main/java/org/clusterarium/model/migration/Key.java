@@ -24,7 +24,7 @@ public record Key(int database, String name) implements NodeCommand.Word {
         return HashSlot.of(bytes());
     }
 
-    /** As a person can read it. */
+    /** Returns the key with a human-readable, escaped name. */
     public KeyId id() {
         return KeyId.of(bytes(), database);
     }

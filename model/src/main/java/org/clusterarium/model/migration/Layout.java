@@ -16,9 +16,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Where the keys of one side of a migration are now. A master outside a cluster has all slots.
+ * The current masters of one side of a migration, and their slots. A master outside a cluster has all slots.
  *
- * @param masters that answered, with slots or with slots on their way to them
+ * @param masters that answered, with slots or with slots being imported
  * @param servers masters and replicas that answered
  */
 public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> servers) {
@@ -37,7 +37,7 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
             boolean hasReplicas) {}
 
     /**
-     * From what the servers say about themselves.
+     * Builds the layout from each server's report about itself.
      *
      * @param named the master that Sentinels name; empty without Sentinels
      * @param runIds of the servers that say they are masters; one that is missing here has not answered
@@ -115,7 +115,7 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
                 .findFirst();
     }
 
-    /** The slots of the master there that are not moving. */
+    /** Returns the slots of the master at this address that are not being migrated. */
     public SlotSet stableAt(NodeAddress address) {
         SlotSet owned = masterAt(address).map(Master::slots).orElse(SlotSet.EMPTY);
         return masters.stream().map(Master::open).reduce(owned, SlotSet::minus);
@@ -125,7 +125,7 @@ public record Layout(boolean isCluster, List<Master> masters, List<NodeAddress> 
         return masters.stream().map(Master::address).toList();
     }
 
-    /** Changes with every failover or restart of a master. */
+    /** Returns the run ids of the masters. The set changes with every failover or restart of a master. */
     public Set<String> processes() {
         return masters.stream().map(Master::runId).collect(Collectors.toSet());
     }

@@ -24,7 +24,7 @@ public interface Migration {
      */
     CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped);
 
-    /** Ends it for now; it can be resumed. */
+    /** Stops the migration; it can be resumed later. */
     void stop();
 
     /** Completes when it has stopped; fails with a {@link MigrationException} if it cannot go on. */

@@ -3,7 +3,7 @@ package org.clusterarium.model.migration;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** A migration cannot go on. The level of the notice says whether that passes by itself. */
+/** Thrown when a migration cannot continue. The level of the notice says whether the problem is temporary. */
 public final class MigrationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -18,13 +18,13 @@ import org.clusterarium.model.topology.HashSlot;
  * @param notices the worst first
  */
 public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, List<Notice> notices) {
-    /** As in the benchmark, on two cores. */
+    /** Copy rate measured in the benchmark, on two cores. */
     private static final long KEYS_PER_SECOND = 100_000;
 
     private static final long COMPARED_KEYS_PER_SECOND = 20_000;
     private static final long BYTES_PER_SECOND = 50L << 20;
     private static final long SMALL_BACKLOG = 16L << 20;
-    /** A position key with its name, as Redis 7.0 stores it. */
+    /** Memory of one position key with its name, as Redis 7.0 stores it. */
     private static final long BYTES_PER_SLOT = 160;
 
     private static final long MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
@@ -184,7 +184,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
-    /** What keeps the migration from starting. */
+    /** Returns the risks and refusals that are not accepted and therefore prevent the start. */
     public List<Notice> obstacles(Set<Kind> accepted) {
         return notices.stream()
                 .filter(notice ->
@@ -200,7 +200,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
                         .map(users -> Notice.of(Kind.SELECTORS, from.name(), missing(users, Set.of()))));
     }
 
-    /** Why the program cannot even pause them; empty if it can. */
+    /** Why the program cannot even pause the applications' writes; empty if it can. */
     public Optional<Notice> refusedPause() {
         return from.refusedReplication()
                 .map(why -> "PSYNC")

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.text.RecordCodec;
 
 /**
- * What a migration keeps in its file. How far it is, the target knows.
+ * The state of a migration that is saved in its file. The progress is stored in the target instead.
  *
  * @param from the deployment that applications use
  * @param to the deployment that follows it
@@ -16,7 +16,7 @@ import org.clusterarium.model.text.RecordCodec;
  * @param closed the rights that were taken from the users of a deployment, to make it read-only
  * @param switches how often the applications have changed sides
  * @param lastStream the highest number that a stream has had
- * @param redirect the user's command, which may be blank. Present from a switch until the clients have been sent away
+ * @param redirect the user's command, which may be blank. Present from a switch until the clients have been redirected
  */
 public record MigrationRecord(
         Side from,
@@ -39,11 +39,11 @@ public record MigrationRecord(
     /**
      * @param deployment name of the side
      * @param server as {@code host:port}
-     * @param commands as ACL GETUSER tells them, such as {@code +@all -debug}
+     * @param commands as ACL GETUSER returns them, such as {@code +@all -debug}
      */
     public record Rights(String deployment, String server, String user, String commands) {}
 
-    /** The names can be the same, as for two masters of the same Sentinels. Rights are looked up by name, so the second one gets a number. */
+    /** Creates a new record. If both names are equal, as for two masters of the same Sentinels, the second gets a number: rights are looked up by name. */
     public static MigrationRecord of(String from, String to) {
         return new MigrationRecord(
                 new Side(from, List.of()),
@@ -55,7 +55,7 @@ public record MigrationRecord(
                 Optional.empty());
     }
 
-    /** With the servers that the sides have now, besides those that they had. */
+    /** Returns a copy in which the current servers of each side are added to those already recorded. */
     public MigrationRecord withServers(List<String> ofFrom, List<String> ofTo) {
         return new MigrationRecord(from.with(ofFrom), to.with(ofTo), accepted, closed, switches, lastStream, redirect);
     }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.key.KeyId;
 
 /**
- * How a migration is doing.
+ * The progress and state of a migration.
  *
  * @param from name of the deployment that applications use
  * @param to name of the deployment that follows it
@@ -17,7 +17,7 @@ import org.clusterarium.model.key.KeyId;
  * @param delayMillis since the target last had everything that the source had sent
  * @param keysPerSecond the limit for copying and comparing; 0 for none
  * @param trouble what it waits for, or why it has ended
- * @param notes what happened on the way, the oldest first
+ * @param notes notices so far, the oldest first
  * @param switches how often the applications have changed sides
  * @param pauseMillis how long writes were paused in the last switch
  */
@@ -37,7 +37,7 @@ public record MigrationStatus(
         int switches,
         OptionalLong pauseMillis) {
 
-    /** In the usual order. */
+    /** The phases of a migration, in their usual order. */
     public enum Phase {
         CONNECTING,
         COPYING,
@@ -61,7 +61,7 @@ public record MigrationStatus(
 
     /** A key that was not the same on both sides, although no client had changed it. */
     public record Difference(KeyId key, Kind kind) {
-        /** As seen from the target. */
+        /** How the key in the target differs from the source. */
         public enum Kind {
             MISSING,
             EXTRA,

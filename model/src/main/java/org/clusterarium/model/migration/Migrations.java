@@ -14,7 +14,7 @@ public interface Migrations {
     /** The migrations that were begun on this computer and not finished. */
     CompletionStage<List<MigrationRecord>> unfinished();
 
-    /** Connects to both sides until the result is closed. Everything except a look needs both connections open and in mode OPERATE. */
+    /** Connects to both sides until the result is closed. Everything except a preview needs both connections open and in mode OPERATE. */
     Sides open(End source, End target);
 
     /**
@@ -30,7 +30,7 @@ public interface Migrations {
 
     /** Two deployments. Each result can fail with a {@link MigrationException} or an {@link UnusableSideException}. */
     interface Sides {
-        /** Asks both sides anew, also while the migration runs. Changes nothing. */
+        /** Queries both sides again and returns a fresh preview, even while the migration runs. Changes nothing. */
         CompletionStage<Outlook> look();
 
         /**

@@ -3,20 +3,20 @@ package org.clusterarium.model.migration;
 import java.util.List;
 
 /**
- * Something that a migration tells the user, as a code with facts. Views word it.
+ * A message from a migration to the user, as a code with arguments. Views turn it into text.
  *
- * @param facts texts and numbers, in the order in which the sentence names them
+ * @param facts texts and numbers, in the order in which the message uses them
  */
 public record Notice(Kind kind, List<Object> facts) {
     public static Notice of(Kind kind, Object... facts) {
         return new Notice(kind, List.of(facts));
     }
 
-    /** What follows from a notice. */
+    /** The severity of a notice, which decides whether the migration continues. */
     public enum Level {
-        /** It is good to know. */
+        /** Informational; the migration continues. */
         NOTE,
-        /** The migration waits until it has passed. */
+        /** The migration waits until the problem is gone. */
         WAIT,
         /** Data can be lost. The user must accept that explicitly. */
         RISK,
@@ -24,7 +24,7 @@ public record Notice(Kind kind, List<Object> facts) {
         REFUSAL
     }
 
-    /** The facts of each are in its sentence, in {@code Migration.properties}. */
+    /** The kinds of notices. {@code Migration.properties} has the message of each, which shows its arguments. */
     public enum Kind {
         NO_REPLICATION(Level.NOTE),
         NEWER_SOURCE(Level.NOTE),
@@ -118,7 +118,7 @@ public record Notice(Kind kind, List<Object> facts) {
             };
         }
 
-        /** Whether the result of a migration with such a note is not verified. */
+        /** Whether such a note means that the result of the migration is not verified. */
         public boolean isDoubt() {
             return List.of(
                             NOT_TOLD,

@@ -1,7 +1,7 @@
 package org.clusterarium.model.migration;
 
 /**
- * A place in what one source master has sent: its snapshot, followed by its commands.
+ * A position in the replication stream of one source master: its snapshot, followed by its commands.
  *
  * @param bytes from the beginning of the snapshot; a key or command has the position of its end
  * @param database that the commands have selected there

@@ -19,17 +19,17 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * Decides what the target gets for each command of the source. A <i>stream</i> is what one source master sends: a snapshot, then its commands.
  *
- * <p>Usually the target gets the same command, in a transaction with its position. Some commands cannot be replayed: the target does not know them, their
- * keys are in several slots, or their slot is moving between two source masters. Their keys become <i>stale</i>. The caller reads a stale key from the
- * source, and calls {@link #copied}. That value is ahead of the stream, so the key ignores commands until the stream has caught up.
+ * <p>Usually the target gets the same command, in a transaction with its position. Some commands cannot be replayed: the target does not know them, their keys are
+ * in several slots, or their slot is moving between two source masters. Their keys become <i>stale</i>. The caller reads a stale key from the source, and calls
+ * {@link #copied}. That value is ahead of the stream, so the key ignores commands until the stream has caught up.
  *
- * <p>Not for several threads.
+ * <p>Not thread-safe.
  */
 public final class Replay {
     /** Stands for a source that sends no commands. */
     public static final int NO_STREAM = 0;
 
-    /** They bring values in the format of the source, or read keys that they do not name. */
+    /** Commands that carry values in the source's format, or read keys that they do not name. */
     private static final Set<String> NEVER_REPLAYED = Set.of("RESTORE", "RESTORE-ASKING", "SORT", "MOVE", "COPY");
 
     private final List<SlotState> slots = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class Replay {
     private final Set<Key> stale = new LinkedHashSet<>();
     private final Map<Key, Ahead> ahead = new HashMap<>();
 
-    /** What can expire in the target, and be gone there although the source still had it. Each value includes those before it. */
+    /** What may have expired in the target although the source still had it. Each constant includes those before it. */
     public enum Expiring {
         NOTHING,
         KEYS,
@@ -60,7 +60,7 @@ public final class Replay {
         }
     }
 
-    /** The value in the target is that of this position. */
+    /** Marks a key whose value in the target was read at this position, ahead of the replayed stream. */
     private record Ahead(int stream, long position) {}
 
     /**
@@ -110,12 +110,12 @@ public final class Replay {
                 .orElse(Position.START);
     }
 
-    /** Records that all slots of a master of the target have the stream up to here. Only for a position whose writes the target has confirmed. */
+    /** Records that all slots of a master of the target have applied the stream up to this position. Only for a position whose writes the target has confirmed. */
     public void checkpoint(int stream, Position position, SlotSet shard) {
         among(shard).limit(1).forEach(slot -> changing(slot).checkpoint(stream, position));
     }
 
-    /** Those of the slots whose position in the stream is lower; with 0 those that have nothing of it. */
+    /** Returns the given slots whose position in the stream is lower than {@code position}; for 0, those that have nothing from the stream. */
     public SlotSet before(int stream, long position, SlotSet some) {
         return some.and(where(slot -> slot.applied(stream) < position));
     }
@@ -139,7 +139,7 @@ public final class Replay {
         return slots.get(slot).hasPositionsOf(new SlotState(slot, stored));
     }
 
-    /** The slots that have anything of any stream. */
+    /** The slots that have received data from any stream. */
     public SlotSet copiedEarlier() {
         return where(SlotState::wasCopied);
     }
@@ -157,7 +157,7 @@ public final class Replay {
         return ownedBy(SlotState.NO_OWNER);
     }
 
-    /** The slots are as the source had them at position 0 of the stream: empty, if a snapshot follows. */
+    /** Resets the slots to the source's state at position 0 of the stream. They are empty if a snapshot follows. */
     public void begin(int stream, SlotSet claimed) {
         among(claimed).forEach(number -> {
             SlotState slot = changing(number);
@@ -171,18 +171,18 @@ public final class Replay {
         });
     }
 
-    /** The slots have everything up to the position: the end of a snapshot, or a FLUSHDB. */
+    /** Records that the slots have everything up to the position: the end of a snapshot, or a FLUSHDB. */
     public void reached(int stream, long position, SlotSet some) {
         among(some).forEach(slot -> changing(slot).applied(stream, position));
     }
 
-    /** The slots belong to the stream. Call this only when all streams have passed the moment at which the source said so. */
+    /** Assigns unsettled slots to the stream. Call this only when all streams have passed the moment at which the source reported this owner. */
     public void settle(int stream, SlotSet owned) {
         among(owned.and(unsettled())).forEach(slot -> changing(slot).ownedBy(stream));
     }
 
     /**
-     * Takes a command of a stream.
+     * Processes a command of a stream: queues it for the target, skips it, or marks its keys as stale.
      *
      * @param keys as {@link CommandKeys#of} finds them; at least one
      */
@@ -250,7 +250,7 @@ public final class Replay {
                         || command.size() == 5 && command.text(3).equals("PXAT"));
     }
 
-    /** The key must be read from the source again. */
+    /** Marks the key as stale: it must be read from the source again. */
     public void distrust(Key key) {
         ahead.remove(key);
         stale.add(key);
@@ -266,7 +266,7 @@ public final class Replay {
                 .forEach(this::distrust);
     }
 
-    /** The stream will bring nothing more. */
+    /** Records that the stream has ended for good. Its slots have no owner afterwards. */
     public void ended(int stream) {
         interrupted(stream);
         among(ownedBy(stream)).forEach(slot -> changing(slot).ownedBy(SlotState.NO_OWNER));
@@ -276,7 +276,7 @@ public final class Replay {
         return stale.size();
     }
 
-    /** Some stale keys. The next call begins with others, so that a key that cannot be read does not hold them up. */
+    /** Returns some stale keys and moves them to the end of the queue, so that an unreadable key does not block the others. */
     public List<Key> nextStale(int most) {
         List<Key> next = stale.stream().limit(most).toList();
         next.forEach(stale::remove);
@@ -321,7 +321,7 @@ public final class Replay {
         return stale.contains(key) || ahead.containsKey(key);
     }
 
-    /** What the target must get since the last call, one transaction for each slot. */
+    /** Returns and clears the writes queued for the target, one transaction for each slot. */
     public List<Transaction> take() {
         List<Transaction> due = changed.stream()
                 .mapToObj(slot -> slots.get(slot).take())

@@ -14,14 +14,13 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Transaction.Write;
 
 /**
- * What the target has of one slot. Its {@linkplain PositionKeys position key} has these fields:
- *
+ * The migration state of one slot, as stored in the target. Its {@linkplain PositionKeys position key} has these fields:
  * <ul>
- *   <li>{@code at:N}: the position in stream N up to which the slot has all writes
- *   <li>{@code from:N}: the same for all slots of this master of the target
- *   <li>{@code owner}: the stream whose commands are replayed; 0 while the slot moves in the source
- *   <li>{@code moved}: present if the slot has ever moved in the source
- *   <li>{@code key:DATABASE:NAME}: a key that must be read from the source again
+ * <li>{@code at:N}: the position in stream N up to which the slot has all writes
+ * <li>{@code from:N}: the same for all slots of this master of the target
+ * <li>{@code owner}: the stream whose commands are replayed; 0 while the slot moves in the source
+ * <li>{@code moved}: present if the slot has ever moved in the source
+ * <li>{@code key:DATABASE:NAME}: a key that must be read from the source again
  * </ul>
  */
 final class SlotState {
@@ -40,7 +39,7 @@ final class SlotState {
     private int owner;
     private boolean hasMoved;
 
-    /** The next transaction. */
+    /** The writes queued for the next transaction. */
     private final List<Write> writes = new ArrayList<>(0);
 
     private final Map<String, String> changedFields = new LinkedHashMap<>(0);
@@ -98,7 +97,7 @@ final class SlotState {
         return Optional.ofNullable(checkpoints.get(stream));
     }
 
-    /** -1 if the slot has nothing of the stream. */
+    /** Returns the position up to which the stream was applied; -1 if the slot has nothing from it. */
     long applied(int stream) {
         return applied.getOrDefault(stream, -1L);
     }
@@ -121,7 +120,7 @@ final class SlotState {
         }
     }
 
-    /** A master of the source that does not own the slot has written to it. */
+    /** Marks the slot as moving in the source, because a master that does not own it has written to it. */
     void moves() {
         ownedBy(NO_OWNER);
         if (!hasMoved) {
@@ -152,7 +151,7 @@ final class SlotState {
         writes.add(write);
     }
 
-    /** The writes and changes since the last call. */
+    /** Returns and clears the queued writes and state changes, as one transaction. */
     Transaction take() {
         List<Write> all = new ArrayList<>(writes);
         Key key = PositionKeys.of(slot);

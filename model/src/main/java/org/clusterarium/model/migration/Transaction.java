@@ -20,7 +20,7 @@ public record Transaction(int slot, List<Write> writes) {
         return writes.size() == 1 && writes.getFirst().database() == 0;
     }
 
-    /** With MULTI, EXEC and SELECT where they are needed. It begins and ends in database 0. */
+    /** Returns the writes with MULTI, EXEC and SELECT where they are needed. The sequence begins and ends in database 0. */
     public List<Write> withFrame() {
         if (isSingle()) {
             return writes;
@@ -48,7 +48,7 @@ public record Transaction(int slot, List<Write> writes) {
      * @param keys that must be read from the source again if the command does not have its effect; none for a value that was read from there
      */
     public record Write(int database, NodeCommand command, List<Key> keys) {
-        /** Their answer is 0 if the key or field is missing. It may have expired in the target, just before the source gave it more time. */
+        /** Commands that reply 0 if the key or field is missing. It may have expired in the target just before the source extended its TTL. */
         private static final Set<String> NEEDING_THE_KEY =
                 Set.of("EXISTS", "HEXISTS", "PEXPIREAT", "PERSIST", "HPEXPIREAT", "HPERSIST");
 

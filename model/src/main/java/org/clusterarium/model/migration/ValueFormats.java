@@ -4,7 +4,7 @@ import java.util.List;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 
 /**
- * Which values the masters of one side write and take.
+ * The value encodings that the masters of one side write and accept.
  *
  * @param masters their versions of the RDB format
  * @param isNewer whether one of them can write forms of values that this program does not know
@@ -15,7 +15,7 @@ public record ValueFormats(List<RdbVersions> masters, boolean isNewer, boolean h
         masters = List.copyOf(masters);
     }
 
-    /** Whether all masters take values in this version of the RDB format. */
+    /** Whether all masters accept values in this version of the RDB format. */
     public boolean reads(int format) {
         return masters.stream().allMatch(master -> master.reads(format));
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 
-/** The commands that write on one server. Subcommands count one by one: in Valkey 9, one of those of CLUSTER writes. */
+/** The commands that write on one server. Subcommands are tracked separately, because in Valkey 9 one subcommand of CLUSTER writes. */
 public final class WriteCommands {
     private static final int FLAGS = 2;
     private static final int SUBCOMMANDS = 9;
@@ -39,7 +39,7 @@ public final class WriteCommands {
         return names.contains(command.name()) || command.size() > 1 && contains(command.name() + "|" + command.text(1));
     }
 
-    /** A rule can name a command with all its subcommands, or with only one first argument. */
+    /** Whether an ACL rule names a write command. A rule can name a command with all its subcommands, or with only one first argument. */
     private boolean isNamedBy(String rule) {
         String name = rule.toUpperCase(Locale.ROOT) + "|";
         return names.stream().anyMatch(write -> (write + "|").startsWith(name) || name.startsWith(write + "|"));
@@ -48,7 +48,7 @@ public final class WriteCommands {
     /**
      * Whether ACL rules can permit a write. A category that has writes counts even if later rules take them away one by one.
      *
-     * @param rules as ACL GETUSER tells them, such as {@code -@all +set}
+     * @param rules as ACL GETUSER returns them, such as {@code -@all +set}
      */
     public boolean mayBePermittedBy(String rules) {
         boolean mayWrite = false;

@@ -15,8 +15,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Concludes from two snapshots of remote servers what happened between them: which servers stopped answering, are suspected or failed, and which replicas took over.
- * Labs tell such things themselves, and more exactly.
+ * Derives events by comparing two snapshots of remote servers: which servers stopped answering, are suspected or failed, and which replicas were promoted. Labs
+ * report such events directly, and more exactly.
  */
 public final class ChangeDetector {
     private final DeploymentSnapshot before;
@@ -28,12 +28,12 @@ public final class ChangeDetector {
         this.now = now;
     }
 
-    /** What happened, at the time of the later snapshot; only who refuses writes if there was none before. */
+    /** Returns the events between two snapshots, dated at the later one. If the earlier one is empty, only refused writes are reported. */
     public static List<TraceEvent> between(DeploymentSnapshot before, DeploymentSnapshot now) {
         return between(before, now, Map.of());
     }
 
-    /** @param sinceMicros when nodes fell silent or answered again, where a poller knows that better than the snapshots */
+    /** @param sinceMicros when each node stopped or resumed answering, if the poller knows that more exactly than the snapshots */
     public static List<TraceEvent> between(
             DeploymentSnapshot before, DeploymentSnapshot now, Map<NodeId, Long> sinceMicros) {
         ChangeDetector witness = new ChangeDetector(before, now);
@@ -47,7 +47,7 @@ public final class ChangeDetector {
         return witness.events;
     }
 
-    /** Nodes of a lab tell everything themselves, but for refused writes, and the roles that Sentinels and persons give them. */
+    /** Returns only the events that lab nodes do not report themselves: refused writes, and role changes outside a cluster. */
     public static List<TraceEvent> inLab(DeploymentSnapshot before, DeploymentSnapshot now) {
         ChangeDetector witness = new ChangeDetector(before, now);
         if (!now.topology().has(Capability.BUS)) {
@@ -113,7 +113,7 @@ public final class ChangeDetector {
         }
     }
 
-    /** A master that answers, and whose slots are not served all the same, says {@code cluster_state:fail}. */
+    /** Infers {@code cluster_state:fail} for a master that answers but whose slots are not served. */
     private static boolean refuses(DeploymentSnapshot snapshot, NodeId master) {
         NodeStatus status = snapshot.nodes().get(master);
         return status != null
@@ -128,10 +128,10 @@ public final class ChangeDetector {
                         .isPresent();
     }
 
-    /** Sentinels list a dead master as a replica of the new one at once. It is one when it is back. */
+    /** Reports promotions and new replicas. Sentinels list a dead master as a replica at once, but the event waits until it answers again. */
     private void noteRoles() {
         Map<NodeId, ClusterNode> known = before.topology().byId();
-        // a replica follows a new master after that has become one, though one look shows both
+        // report new replicas after the promotions, even if one poll shows both
         List<TraceEvent> followers = new ArrayList<>();
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode earlier = known.get(node.id());
@@ -155,7 +155,7 @@ public final class ChangeDetector {
         events.addAll(followers);
     }
 
-    /** In a cluster, a master without slots knows first that it has become a replica. The others hear of it with its next ping. */
+    /** Returns a node's master, falling back to its own view. A master without slots knows first that it has become a replica; peers learn it from its next ping. */
     private static Optional<NodeId> masterOf(DeploymentSnapshot snapshot, ClusterNode node) {
         return node.masterId()
                 .or(() -> Optional.ofNullable(snapshot.views().get(node.id()))
@@ -164,7 +164,7 @@ public final class ChangeDetector {
                         .flatMap(ClusterNode::masterId));
     }
 
-    /** A master that was away and comes back as one has replaced no other: its successor is a master still, until Sentinels make it follow. */
+    /** Whether an old master has returned while its successor is still a master. That is no promotion: Sentinels will demote it. */
     private boolean isBackBeside(NodeId successor, NodeId node) {
         return !answers(before, node)
                 && answers(now, successor)
@@ -174,7 +174,7 @@ public final class ChangeDetector {
                         .isPresent();
     }
 
-    /** A node that was not asked yet, right after connecting, counts as one that answers unless others suspect it. */
+    /** Whether a node counts as answering. A node that was not polled yet, right after connecting, counts unless others suspect it. */
     private static boolean answers(DeploymentSnapshot snapshot, NodeId node) {
         NodeStatus status = snapshot.nodes().get(node);
         boolean isNew = status != null

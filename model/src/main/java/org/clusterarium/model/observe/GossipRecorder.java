@@ -9,19 +9,19 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.GossipInference;
 import org.clusterarium.model.trace.RecordedTimeline;
 
-/** Writes the bus messages that can be concluded from the answers of each poll into the timeline of a cluster whose bus is not observed. */
+/** Infers cluster bus messages from the replies of each poll and appends them to the timeline. Used where the bus cannot be observed. */
 public final class GossipRecorder {
     private final GossipInference inference = new GossipInference();
     private final RecordedTimeline timeline;
     private final Function<NodeId, List<BusLink>> links;
 
-    /** @param links the bus connections that a node told last */
+    /** @param links the bus connections that a node last reported */
     public GossipRecorder(RecordedTimeline timeline, Function<NodeId, List<BusLink>> links) {
         this.timeline = timeline;
         this.links = links;
     }
 
-    /** Hands the answers on as they are. One thread at a time. */
+    /** Records the messages inferred from one poll and returns the answers unchanged. Not thread-safe. */
     public List<NodeObservation> note(List<NodeObservation> answers) {
         List<GossipInference.Testimony> poll = new ArrayList<>();
         for (NodeObservation answer : answers) {

@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Decides which answers of a lab's nodes make its picture. A node that was removed is left out; one of the first servers that has not joined yet stays. For one thread. */
+/**
+ * Filters the answers of a lab's nodes to those that belong in its snapshot. A removed node is left out; an initial server that has not joined yet stays. Not
+ * thread-safe.
+ */
 public final class LabMembers {
     private final Set<NodeId> waiting = new HashSet<>();
 

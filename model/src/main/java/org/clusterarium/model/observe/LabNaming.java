@@ -65,7 +65,7 @@ final class LabNaming {
         return node.slots().stream().findFirst().orElse(Integer.MAX_VALUE);
     }
 
-    /** The servers of a host that has moved have other ids, in the same order. */
+    /** Transfers the names after a host has moved. Its servers then have new ids, in the same order. */
     private static void followMove(HostStatus before, Surroundings around, LabNames names) {
         List<NodeId> gone = before.names().orElse(Map.of()).keySet().stream()
                 .filter(id -> before.nodes().contains(id) && !around.processes().containsKey(id))

@@ -23,14 +23,13 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What the members of one deployment say of it, from the answers of all nodes that were asked. */
+/** Selects the views of one deployment's members from the answers of all polled nodes. */
 public final class MemberViews {
     private MemberViews() {}
 
     /**
-     * What each node says of its deployment, in a cluster the most knowledgeable one first. A node that neither lists the
-     * others nor is listed by them is left out: it was removed, or belongs to another cluster. Masters that lost their
-     * {@code nodes.conf} come last.
+     * Returns each node's view of its deployment; in a cluster, the most up-to-date one comes first. A node that neither lists the others nor is listed by them is
+     * left out: it was removed, or belongs to another cluster. Masters that lost their {@code nodes.conf} come last.
      */
     public static List<NodeView> of(List<NodeObservation> answers) {
         List<NodeView> views = new ArrayList<>();
@@ -50,7 +49,7 @@ public final class MemberViews {
         return withLoneOwners(connected(views), views);
     }
 
-    /** A lone owner belongs to the cluster if most of its slots have no other copy there. Otherwise it is an old replica, or another cluster. */
+    /** Adds each isolated slot owner if most of its slots have no other copy in the cluster. Otherwise it is an old replica, or another cluster. */
     private static List<NodeView> withLoneOwners(List<NodeView> connected, List<NodeView> all) {
         List<NodeView> ours = new ArrayList<>(connected);
         for (NodeView view : all) {
@@ -72,7 +71,7 @@ public final class MemberViews {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** The views of the members together with what they say of themselves, for a check. */
+    /** Returns the members' views, facts and current epochs, for a health check. */
     public static ClusterObservation observation(List<NodeObservation> answers) {
         Map<NodeId, ServerState> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();
@@ -122,15 +121,15 @@ public final class MemberViews {
     }
 
     /**
-     * Leaves out strangers: an address that a node announces in another network may belong to another server in ours. The members of our
-     * deployment are those that its seeds, or other members, know by their ids.
+     * Filters out foreign nodes: an address that a node announces in another network may belong to another server in ours. The members of our deployment are those
+     * that its seeds, or other members, know by their ids.
      *
      * @param seeds whose answers always count
-     * @param members known so far; grows
+     * @param members ids known so far; new ones are added
      */
     public static List<NodeObservation> withoutStrangers(
             List<NodeObservation> answers, Set<NodeAddress> seeds, Set<NodeId> members) {
-        // a first look has no old answers, though a slow node may have made it long
+        // in the first poll all answers count as recent, even if a slow node has made it long
         List<NodeObservation> recent = members.isEmpty() ? answers : NodeObservation.recent(answers);
         recent.stream()
                 .filter(answer -> seeds.contains(answer.address().withoutBus()))
@@ -150,8 +149,8 @@ public final class MemberViews {
     }
 
     /**
-     * Leaves out nodes of a cluster without any link of knowledge to others: they were removed, though their process may live on. Where
-     * all are alone, no cluster has been made of them yet, and all count.
+     * Filters out cluster nodes that know no other node and are known to none: they were removed, though their process may still run. If all nodes are alone, no
+     * cluster exists yet and all are kept.
      */
     public static List<NodeObservation> withoutRemoved(List<NodeObservation> answers) {
         if (answers.stream().allMatch(answer -> answer.view().nodes().size() > 1)) {
@@ -176,8 +175,8 @@ public final class MemberViews {
     }
 
     /**
-     * What servers outside a cluster say of their deployment. They do not tell which servers are dead: those without an answer are, unless it is a master whose
-     * replicas hear of it.
+     * Builds the views of servers outside a cluster, which do not report failures. A server without an answer is flagged FAIL, unless it is a master with a linked
+     * replica.
      */
     static final class ReplicationViews {
         private ReplicationViews() {}
@@ -212,7 +211,7 @@ public final class MemberViews {
     private static final class MovedNodes {
         private MovedNodes() {}
 
-        /** The view of a node, in which it is where it was asked if no other one that answers reaches it where it says. */
+        /** Returns a node's view. If it has moved and no other answering node reaches it, its announced address is replaced by the polled one. */
         static ClusterTopology located(NodeObservation answer, List<NodeObservation> answers) {
             ClusterNode self = answer.self().orElse(null);
             if (self == null || isThere(self, answer) || isReached(self.id(), answers)) {
@@ -228,7 +227,7 @@ public final class MemberViews {
                             .toList());
         }
 
-        /** Others can meet it at an IP address only; and a tunnel ends at an address of this machine, which means another one to them. */
+        /** Whether to keep the announced address. The polled one is useless to peers if it is a host name or the local end of a tunnel. */
         private static boolean isThere(ClusterNode self, NodeObservation answer) {
             String asked = answer.address().host();
             String told = self.address().host();
@@ -238,7 +237,7 @@ public final class MemberViews {
                     || NodeAddress.isLoopback(asked) != NodeAddress.isLoopback(told);
         }
 
-        /** A node without other members is not reached, and does not learn its address. */
+        /** Whether another node reaches this one. Also true if no other node lists it, so that its address is kept. */
         private static boolean isReached(NodeId node, List<NodeObservation> answers) {
             List<ClusterNode> listed = answers.stream()
                     .filter(other -> !other.id().filter(node::equals).isPresent())
@@ -249,10 +248,9 @@ public final class MemberViews {
     }
 
     /**
-     * Chooses whose view of the cluster to believe: one that sees a majority of the masters with slots (the other side of a partition
-     * cannot promote a replica), then the highest epochs (it knows the newest promotion), then the most nodes, then the
-     * fewest suspicions (after a partition, a node still suspects those that were never away). Ties go to the smallest address, so that
-     * equal views do not alternate.
+     * Chooses the most trustworthy view of the cluster. It prefers one that sees a majority of the masters with slots (the other side of a partition cannot promote
+     * a replica). Next come the highest epochs (it knows the newest promotion), the most nodes, and the fewest suspicions (after a partition, a node still suspects
+     * those that were never away). Ties go to the smallest address, so that equal views do not alternate.
      */
     static final class MajorityView {
         private static final Comparator<NodeObservation> BY_KNOWLEDGE = Comparator.comparing(

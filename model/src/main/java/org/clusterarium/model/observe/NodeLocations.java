@@ -12,10 +12,10 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The members of a deployment, and where each of them was found, also at other addresses than announced.
+ * The members of a deployment and the addresses at which they were reached, which may differ from the announced ones.
  *
  * @param members as they describe themselves, or as others do
- * @param found where clients reach them; without those that were found nowhere
+ * @param found where clients reach them; unreachable members are missing
  */
 public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAddress> found) {
     public static NodeLocations of(List<NodeObservation> answers) {
@@ -34,26 +34,26 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
         return new NodeLocations(members, found);
     }
 
-    /** Whether the nodes announce addresses of a network that is not ours: some were found, but none where it says. */
+    /** Whether the nodes announce addresses of another network: some were reached, but none at its announced address. */
     public boolean isElsewhere() {
         return !found.isEmpty()
                 && members.values().stream()
                         .noneMatch(node -> found.containsKey(node.id()) && isAt(node, found.get(node.id())));
     }
 
-    /** Whether a member was found nowhere. */
+    /** Whether some member could not be reached at any address. */
     public boolean isIncomplete() {
         return found.size() < members.size();
     }
 
-    /** Returns a copy with members that were found otherwise. */
+    /** Returns a copy with additional addresses at which members were reached. */
     public NodeLocations with(Map<NodeId, NodeAddress> foundToo) {
         Map<NodeId, NodeAddress> all = new LinkedHashMap<>(found);
         all.putAll(foundToo);
         return new NodeLocations(members, all);
     }
 
-    /** In order of the announced address; without nodes that have none. */
+    /** Returns the route to each member, sorted by announced address. Nodes without an address are left out. */
     public List<NodeRoute> ways() {
         List<NodeRoute> ways = new ArrayList<>();
         members.values().stream()

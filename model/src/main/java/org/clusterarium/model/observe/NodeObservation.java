@@ -14,15 +14,15 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 
 /**
- * What one node said of itself and of its cluster in one poll.
+ * What one node reported about itself and its cluster in one poll.
  *
- * @param address where it was asked, which need not be what it announces
+ * @param address where it was polled, which may differ from the address it announces
  * @param timeMicros when its last answer arrived
  * @param view its CLUSTER NODES
  * @param opsPerSecond as in {@link org.clusterarium.model.deployment.NodeStatus}; in the first poll as the server samples it
- * @param runId of the process, empty if unknown: tells whether two addresses lead to the same server
- * @param viewMicros when it told its view and the state of its cluster, which may be longer ago than its figures
- * @param self the line it wrote of itself, empty if it wrote none
+ * @param runId of the process, empty if unknown: shows whether two addresses lead to the same server
+ * @param viewMicros when it reported its view and cluster state; may be older than its INFO
+ * @param self its own line in its view; empty if there is none
  */
 public record NodeObservation(
         NodeAddress address,
@@ -34,7 +34,7 @@ public record NodeObservation(
         String runId,
         long viewMicros,
         Optional<ClusterNode> self) {
-    /** How much older than the newest view one may be to count for what is true now: of a crowd, nodes tell theirs in turns. */
+    /** A view counts as current if it is at most this much older than the newest one. Large clusters are polled in turns. */
     private static final long RECENT_MICROS = 3_000_000;
 
     /** The observation of a member of a cluster. */
@@ -62,7 +62,7 @@ public record NodeObservation(
                 address, timeMicros, topology, info, health, opsPerSecond, runId, timeMicros, topology.myself());
     }
 
-    /** Those whose view tells what is true now. */
+    /** Returns the answers whose views are current, compared with the newest view. */
     static List<NodeObservation> recent(List<NodeObservation> answers) {
         long newest =
                 answers.stream().mapToLong(NodeObservation::viewMicros).max().orElse(0);
@@ -71,7 +71,7 @@ public record NodeObservation(
                 .toList();
     }
 
-    /** The answers as they are, or, where Sentinels watch several masters, as those of several groups. */
+    /** Marks the answers as {@code Shape.GROUPS} if Sentinels monitor several masters; otherwise returns them unchanged. */
     public static List<NodeObservation> inGroups(List<NodeObservation> answers, SentinelReports sentinels) {
         return sentinels.masterNames().size() < 2
                 ? answers
@@ -90,24 +90,24 @@ public record NodeObservation(
                 address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, newView.myself());
     }
 
-    /** Returns a copy after the node has shown, maybe later, that it lives and that nothing has changed. */
+    /** Returns a copy with a later timestamp, after the node has shown that it is alive and unchanged. */
     public NodeObservation aliveAt(long micros) {
         return micros > timeMicros ? withFigures(micros, info, opsPerSecond) : this;
     }
 
-    /** Returns a copy with this view and newer figures. */
+    /** Returns a copy with the same view and newer INFO data. */
     NodeObservation withFigures(long newMicros, NodeInfo newInfo, double newOpsPerSecond) {
         return new NodeObservation(
                 address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self);
     }
 
-    /** What it told of itself beyond its view. */
+    /** Returns the facts that the node reported about itself, apart from its view. */
     public ServerState facts() {
         boolean isDown = shape().has(Capability.BUS) && !cluster.ok();
         return ServerState.of(info, isDown);
     }
 
-    /** What it forms with the others that it knows. */
+    /** The kind of deployment that this node sees, such as a cluster or a replication group. */
     public Shape shape() {
         return view.shape();
     }

@@ -22,12 +22,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/**
- * Asks one node what an observation needs, in one go, and finds out by asking whether it belongs to a cluster. Where the user may not
- * ask one thing, another is asked that tells less.
- */
+/** Polls one node with one pipelined request, and detects whether it belongs to a cluster. If the user may not run a command, it falls back to a less detailed one. */
 public final class NodeReader {
-    /** In the error by which a server answers CLUSTER commands that belongs to no cluster. */
+    /** Part of the error with which a server outside a cluster replies to CLUSTER commands. */
     public static final String CLUSTER_DISABLED = "cluster support disabled";
 
     private static final List<NodeCommand> QUESTIONS =
@@ -40,21 +37,21 @@ public final class NodeReader {
     private final Context context;
     private final WantedReplicas wanted;
     private final KnownNodeLines lines = new KnownNodeLines();
-    /** What each node had done for this program when it told its figures last. */
+    /** The commands that this program had sent to each node at its last poll. */
     private final Map<NodeAddress, OwnCommands> own = new ConcurrentHashMap<>();
 
-    /** What is known where the questions come from. */
+    /** Address lookups and error reporting, provided by the caller. */
     public interface Context {
-        /** What a node that is no member of a cluster calls the address it was asked at. */
+        /** Returns the announced address of a server outside a cluster, given the address at which it is reached. */
         NodeAddress announced(NodeAddress reachable);
 
         /** The IP text of a host; the host itself if it is unknown. */
         String ipText(String host);
 
         /**
-         * Told of every node that gave no answer that can be read.
+         * Called for every node that gave no readable answer.
          *
-         * @param failure caused by a {@link MalformedReplyException} if it answered nonsense
+         * @param failure caused by a {@link MalformedReplyException} if its reply was malformed
          */
         void failed(NodeAddress node, Throwable failure);
     }
@@ -68,12 +65,12 @@ public final class NodeReader {
     }
 
     /**
-     * Asks a node. The stage never fails: a node that does not answer, answers with an error or with nonsense gives nothing.
+     * Polls a node. The stage never fails: the result is empty if there is no reply, an error or a malformed reply.
      *
      * @param before the last observation of the node, for rates
      */
     public CompletionStage<Optional<NodeObservation>> read(NodeAddress address, Optional<NodeObservation> before) {
-        // in one piece: a server that hangs is waited for only once
+        // pipelined, so that a hanging server costs only one timeout
         return gateway.sendAll(address, QUESTIONS)
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
                 .thenApply(found -> {
@@ -85,7 +82,7 @@ public final class NodeReader {
     }
 
     /**
-     * Asks a member of a cluster for its figures only; for all of it if it has restarted or changed its role since. The stage never fails.
+     * Polls a cluster member with INFO only, or in full if it has restarted or changed its role since. The stage never fails.
      *
      * @param before the last observation of the node
      */
@@ -99,7 +96,7 @@ public final class NodeReader {
             NodeAddress address, NodeReply reply, NodeObservation before) {
         long now = nowMicros.getAsLong();
         if (isDenied(reply)) {
-            // it may not tell, but it lives
+            // INFO is denied, but the node is alive
             return CompletableFuture.completedFuture(
                     Optional.of(before.withFigures(now, before.info(), before.opsPerSecond())));
         }
@@ -122,7 +119,7 @@ public final class NodeReader {
         if (unreachable || useless) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        // only a reader that polls lives long enough for the answer
+        // the extra query's reply is used in the next poll, so skip it in the first
         InfoReply figures = before.isEmpty() ? InfoReply.of(info) : wanted.addTo(InfoReply.of(info), address);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
@@ -158,7 +155,7 @@ public final class NodeReader {
                 opsPerSecond(address, info, now, before, QUESTIONS.size()));
     }
 
-    /** A node that has never met another does not know its own address. Others can meet it at an IP address only, never at a name. */
+    /** Fills in the address of a node that has never met another and so does not know its own. It must be an IP address, as CLUSTER MEET accepts no names. */
     private ClusterTopology located(ClusterTopology view, NodeAddress address) {
         if (view.nodes().size() != 1 || !view.nodes().get(0).address().host().isEmpty()) {
             return view;
@@ -188,10 +185,9 @@ public final class NodeReader {
     }
 
     /**
-     * Leaves out what this program made the node do, which would otherwise be all that an idle cluster seems to do, and what a replica
-     * carries out for its master, which would count every write twice.
+     * Computes the rate of client commands. Excludes this program's commands, which would dominate an idle cluster, and replicated writes, which would count twice.
      *
-     * @param asked questions of this poll: all that is known where the gateway does not count
+     * @param asked number of commands in this poll; used where the gateway does not count
      */
     private double opsPerSecond(
             NodeAddress address, NodeInfo info, long now, Optional<NodeObservation> before, int asked) {

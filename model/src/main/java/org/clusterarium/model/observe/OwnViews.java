@@ -13,20 +13,20 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every node's own view for snapshots. As most nodes say most of the time the same as others and as before, equal views and equal nodes in them
- * are one object, and an answer is looked at once: 300 views of 300 nodes cost no more than references. Not thread-safe.
+ * Caches each node's own view for snapshots. Views rarely differ between nodes or polls, so equal views and equal nodes share one object, and each answer is
+ * processed once. 300 views of 300 nodes then cost only references. Not thread-safe.
  */
 public final class OwnViews {
     private final Map<NodeId, Said> said = new HashMap<>();
     private final Map<ClusterNode, ClusterNode> known = new HashMap<>();
-    /** The view of the node before: the next one usually sees the same. */
+    /** The view of the previously processed node; the next node's is usually equal. */
     private ClusterTopology latest = ClusterTopology.EMPTY;
 
     /**
-     * What one node said.
+     * The cached view of one node.
      *
-     * @param words its answer, null if only the view is remembered
-     * @param view the same without times and without the mark of who said so
+     * @param words its view as reported; null if only the normalized view is remembered
+     * @param view the reported view without times and without the MYSELF flag
      */
     private record Said(@Nullable ClusterTopology words, ClusterTopology view) {}
 
@@ -50,7 +50,7 @@ public final class OwnViews {
         return views;
     }
 
-    /** Forgets what no server says any more. */
+    /** Rebuilds the pool of shared nodes, dropping those that no view contains any more. */
     private void learnNodes() {
         known.clear();
         said.values().forEach(one -> one.view().nodes().forEach(node -> known.putIfAbsent(node, node)));

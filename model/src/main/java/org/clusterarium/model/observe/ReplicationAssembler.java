@@ -15,8 +15,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 
 /**
- * Makes one picture of what servers outside a cluster say: each knows only its neighbours. Remembers who was there, because a master
- * forgets a replica that is gone, and which addresses lead to the same server.
+ * Merges the reports of servers outside a cluster into one topology; each knows only its master and its replicas. Remembers known servers, because a master forgets
+ * a disconnected replica. Also remembers which addresses lead to the same server.
  */
 public final class ReplicationAssembler {
     private static final int LARGEST_MEMORY = 1_000;
@@ -29,7 +29,7 @@ public final class ReplicationAssembler {
         this(List.of());
     }
 
-    /** @param known servers that were there before the first question, such as dead ones */
+    /** @param known servers that existed before the first poll, such as dead ones */
     public ReplicationAssembler(List<ClusterNode> known) {
         known.forEach(this::remember);
     }
@@ -80,10 +80,7 @@ public final class ReplicationAssembler {
         return seen;
     }
 
-    /**
-     * Addresses under which the same process answers. The one by which others know it is its name, for they will be told of it by that; if there
-     * is none, the one asked first.
-     */
+    /** Detects addresses that lead to the same process. The canonical one is the address that other servers use, or else the one polled first. */
     private void learnAliases(List<NodeObservation> answers) {
         Set<NodeId> named = new HashSet<>();
         answers.forEach(answer -> answer.view().nodes().stream()
@@ -125,7 +122,7 @@ public final class ReplicationAssembler {
                 .toList();
     }
 
-    /** The node with the usual name of its master. */
+    /** Returns the node with the canonical id of its master and the MYSELF flag set as given. */
     private ClusterNode as(ClusterNode node, boolean isSelf) {
         return node.masterId()
                 .map(aliases::get)

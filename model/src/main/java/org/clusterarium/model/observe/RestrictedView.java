@@ -27,7 +27,7 @@ final class RestrictedView {
         this.address = address;
     }
 
-    /** Empty if the user may read none of them. Fails if a reply cannot be read. */
+    /** Reads the view. Empty if the user may run neither CLUSTER SHARDS nor CLUSTER SLOTS. Fails if a reply is malformed. */
     CompletionStage<Optional<ClusterTopology>> read() {
         CompletableFuture<NodeReply> shards = ask("SHARDS");
         CompletableFuture<NodeReply> slots = ask("SLOTS");
@@ -50,7 +50,7 @@ final class RestrictedView {
         return gateway.send(address, NodeCommand.of("CLUSTER", subcommand)).toCompletableFuture();
     }
 
-    /** A node that does not tell its id is taken for the one that announces the address. */
+    /** Sets the MYSELF flag by id, or by address if the node does not report its id. */
     private ClusterTopology markSelf(ClusterTopology view, Optional<String> id) {
         return view.with(view.nodes().stream()
                 .map(node -> node.with(

@@ -20,9 +20,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
-/** Asks a Sentinel what it thinks of every master that it watches. */
+/** Queries a Sentinel for the state of every master that it monitors. */
 public final class SentinelReader {
-    /** What is asked first. */
+    /** The first round of queries; details of each master follow in a second. */
     public static final List<NodeCommand> QUESTIONS = List.of(
             NodeCommand.of("SENTINEL", "MASTERS"),
             NodeCommand.of("SENTINEL", "MYID"),
@@ -38,18 +38,18 @@ public final class SentinelReader {
         this.nowMicros = nowMicros;
     }
 
-    /** The report of a Sentinel that is reached where it says that it is; empty if there is no answer, or no Sentinel. */
+    /** Queries a Sentinel that is reachable at its announced address. Empty if there is no answer, or it is not a Sentinel. */
     public CompletionStage<Optional<SentinelReport>> read(NodeAddress address) {
         return gateway.sendAll(address, QUESTIONS).thenCompose(replies -> report(address, address, replies));
     }
 
     /**
-     * Asks what is left to ask.
+     * Queries the replicas and Sentinels of each master, and completes the report.
      *
      * @param address by which the Sentinel is known
-     * @param way where it is reached
+     * @param way the address at which it is reached
      * @param replies to {@link #QUESTIONS}
-     * @return empty if it is no Sentinel
+     * @return empty if it is not a Sentinel
      */
     public CompletionStage<Optional<SentinelReport>> report(
             NodeAddress address, NodeAddress way, List<NodeReply> replies) {

@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What Sentinels say of the servers that they watch, for servers that do not answer themselves. */
+/** Builds topology views from Sentinel reports, for servers that do not answer themselves. */
 public final class SentinelViews {
     private SentinelViews() {}
 
@@ -62,10 +62,7 @@ public final class SentinelViews {
                 .with(NodeFlag.FAIL, server.state() != DownState.UP);
     }
 
-    /**
-     * The snapshot with what the Sentinels say. A master that died and was replaced cannot tell so itself: the Sentinels know it as a replica by
-     * then.
-     */
+    /** Returns the snapshot with the Sentinel reports added. A dead master that was replaced cannot report that, so it gets its replica role from the Sentinels. */
     public static DeploymentSnapshot withSentinels(DeploymentSnapshot snapshot, SentinelReports sentinels) {
         if (sentinels.isEmpty()) {
             return snapshot;

@@ -100,7 +100,7 @@ public final class SnapshotAssembler {
                         .toList());
     }
 
-    /** Slots seldom change and take two kilobytes: thousands of snapshots that are kept have one set of them. */
+    /** Reuses the previous slot set if it is equal. A set takes two kilobytes, and thousands of snapshots are kept. */
     private static ClusterNode sharingSlots(ClusterNode node, ClusterTopology previous) {
         SlotSet before = previous.slotsOf(node.id());
         return before.equals(node.slots()) ? node.withSlots(before) : node;
@@ -200,8 +200,8 @@ public final class SnapshotAssembler {
     }
 
     /**
-     * Groups nodes by host and tells what state each host is in, and since when. Nodes of a lab are where the lab put them; others are
-     * where they say they are. Hosts of a lab that have no node stay.
+     * Groups nodes by host and determines each host's state and when it began. Nodes of a lab are where the lab put them; others are where they say they are. Hosts
+     * of a lab that have no node stay.
      */
     static final class HostStatuses {
         private HostStatuses() {}

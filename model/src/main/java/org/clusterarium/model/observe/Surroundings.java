@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * What is known of a deployment without asking its nodes. Of a remote cluster nothing is.
+ * What is known about a lab without querying its nodes. Empty for a remote deployment.
  *
  * @param hosts the machines of a lab, in order; empty for remote clusters, whose hosts follow from their addresses
  * @param processes every node a lab has started

@@ -10,20 +10,20 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** INFO tells how many replicas are up to date, but not how many a master needs for writes. This asks the masters that need some. Thread-safe. */
+/** Queries {@code min-replicas-to-write} on masters that have it set. INFO reports only how many replicas are up to date. Thread-safe. */
 final class WantedReplicas {
     private static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", NodeInfo.WANTED_REPLICAS);
 
     private final ClusterGateway gateway;
     private final Map<NodeAddress, Long> wanted = new ConcurrentHashMap<>();
-    /** Each refusal goes into the ACL log of the server. */
+    /** Servers that denied the query. They are not asked again, because each denial goes into the server's ACL log. */
     private final Map<NodeAddress, Boolean> forbidden = new ConcurrentHashMap<>();
 
     WantedReplicas(ClusterGateway gateway) {
         this.gateway = gateway;
     }
 
-    /** The figures with the number that the server told at the poll before. Asks again, and does not wait. */
+    /** Returns the INFO fields plus the required number of replicas from the previous poll. Refreshes that number in the background. */
     InfoReply addTo(InfoReply figures, NodeAddress server) {
         if (figures.number("min_slaves_good_slaves").orElse(0) == 0 || forbidden.containsKey(server)) {
             wanted.remove(server);

@@ -19,12 +19,12 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Whether all nodes of a cluster are {@link Membership members} and name the same owners of all slots. Steps wait for it before slots are moved to
- * a newcomer, and after slots have moved.
+ * Whether all nodes of a cluster are {@link Membership members} and name the same owners of all slots. Steps wait for it before slots are moved to a newcomer, and
+ * after slots have moved.
  *
- * @param missing the gravest reason why they do not agree; empty if they do
+ * @param missing the most serious reason why they do not agree; empty if they do
  * @param isHopeless whether waiting is in vain: an owner of slots is dead and has no usable replica
- * @param strangers that not all others know yet; introducing them to those helps
+ * @param strangers pairs in which one node does not list the other yet; introducing them helps
  */
 public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membership.Gap> strangers) {
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -34,11 +34,11 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
     }
 
     /**
-     * Judges views that were taken together.
+     * Evaluates views that were taken together.
      *
      * @param views of the nodes that answer
-     * @param expected who should be members now, and tell so themselves; those that are agreed to be dead and own nothing are not waited for
-     * @param departed who must not be listed any more
+     * @param expected nodes that should be members now and confirm it; those flagged FAIL that own no slots are not waited for
+     * @param departed nodes that must not be listed any more
      */
     public static Agreement of(List<NodeView> views, Collection<NodeId> expected, Collection<NodeId> departed) {
         if (views.isEmpty()) {
@@ -48,7 +48,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
         Set<NodeId> awaited = new TreeSet<>(expected);
         Set<NodeId> silent = new TreeSet<>(expected);
         views.forEach(view -> awaited.add(view.observer()));
-        // also who was dead before anything began: a newcomer never hears which slots it owns
+        // include nodes that were dead before the operation: a new node never learns which slots they own
         merged.nodes().stream()
                 .filter(node -> node.has(NodeFlag.FAIL) && !departed.contains(node.id()))
                 .forEach(node -> silent.add(node.id()));
@@ -94,7 +94,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                 : waiting(Reason.of(PlanObstacle.OWNERS_DIFFER), List.of());
     }
 
-    /** Slots that the node owns by the opinion of others, and that no other node claims. */
+    /** Returns the slots that other nodes attribute to this node, and that no answering node claims. */
     private static SlotSet lost(List<NodeView> views, NodeId node) {
         SlotSet believed = SlotSet.EMPTY;
         SlotSet claimed = SlotSet.EMPTY;
@@ -109,7 +109,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
         return new Agreement(Optional.of(why), false, strangers);
     }
 
-    /** Why a node is no member, as a reason. */
+    /** Converts a membership gap into a reason for waiting. */
     public static Reason reason(Membership.Gap gap) {
         return Reason.of(
                 switch (gap.lack()) {
@@ -121,7 +121,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                 gap.with());
     }
 
-    /** The reason with the time that is left, where that is known. */
+    /** Adds the remaining seconds of the FORGET ban to a NOT_ACCEPTED reason; returns other reasons unchanged. */
     public static Reason inTime(Reason why, long waitedSeconds) {
         long left = PlanStep.FORGET_WINDOW_MILLIS / MILLIS_PER_SECOND - waitedSeconds;
         return why.what() == PlanObstacle.NOT_ACCEPTED && left > 0 ? Reason.of(PlanObstacle.UP_TO, why, left) : why;

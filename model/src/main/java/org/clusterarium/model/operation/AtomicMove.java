@@ -10,15 +10,9 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 
-/**
- * A slot move that the servers do themselves: the commands to start it, to ask how it is and to cancel it (documentation of CLUSTER MIGRATION
- * and CLUSTER MIGRATESLOTS).
- */
+/** A slot move that the servers do themselves: the commands to start, poll and cancel it (documentation of CLUSTER MIGRATION and CLUSTER MIGRATESLOTS). */
 public record AtomicMove(MoveDriver driver, SlotMove move) {
-    /**
-     * Parts of refusals and failures after which another attempt makes sense: a node is still at its last task, or has not heard of the
-     * last owner.
-     */
+    /** Fragments of error messages that are worth a retry: a node is still busy with its last task, or does not know the latest owner yet. */
     private static final List<String> PASSING = List.of(
             "already in progress",
             "already migrating",
@@ -42,12 +36,12 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
         }
     }
 
-    /** Where all the commands go. Cancelling anywhere else would not end the move. */
+    /** The node that receives all commands for this move. Cancelling on another node would not end the move. */
     public NodeId node() {
         return isPulled() ? move.target() : move.source();
     }
 
-    /** The other one, which knows the task as well, and may know better why it failed. */
+    /** The other end of the move. It knows the task too, and may have a better reason for a failure. */
     public NodeId otherNode() {
         return isPulled() ? move.source() : move.target();
     }
@@ -56,7 +50,7 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
         return driver == MoveDriver.CLUSTER_MIGRATION;
     }
 
-    /** The answer to CLUSTER MIGRATION IMPORT is the name of the task, that to CLUSTER MIGRATESLOTS is {@code OK}. */
+    /** Returns the command that starts the move. CLUSTER MIGRATION IMPORT replies with the task name, CLUSTER MIGRATESLOTS with {@code OK}. */
     public NodeCommand start() {
         List<String> words = new ArrayList<>();
         words.addAll(isPulled() ? List.of("MIGRATION", "IMPORT") : List.of("MIGRATESLOTS", "SLOTSRANGE"));
@@ -71,14 +65,14 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
         return NodeCommand.of("CLUSTER", words.toArray(String[]::new));
     }
 
-    /** Answered with what {@link ServerTask#list} reads. */
+    /** Returns the command that lists the tasks; {@link ServerTask#list} parses its reply. */
     public NodeCommand poll() {
         return isPulled()
                 ? NodeCommand.of("CLUSTER", "MIGRATION", "STATUS", "ALL")
                 : NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS");
     }
 
-    /** Cancels this move, and on a source with MIGRATESLOTS all that leaves it: see {@link #cancelsOthers}. */
+    /** Returns the command that cancels this move. With MIGRATESLOTS it cancels all outgoing moves of the source: see {@link #cancelsOthers}. */
     public NodeCommand cancel(String task) {
         return isPulled()
                 ? NodeCommand.of("CLUSTER", "MIGRATION", "CANCEL", "ID", task)
@@ -97,7 +91,7 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     /**
      * The newest task of exactly these slots to this target.
      *
-     * @param tasks as {@link #node()} tells of them
+     * @param tasks as {@link #node()} reports them
      * @param except names of tasks that are known to be others
      */
     public Optional<ServerTask> find(List<ServerTask> tasks, Set<String> except) {
@@ -122,7 +116,7 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
                         || task.target().equals(move.target().value()));
     }
 
-    /** Whether what the server said may be otherwise in a moment. */
+    /** Whether the server's error is temporary, so that a retry may succeed. */
     public static boolean isTransient(String complaint) {
         String words = complaint.toLowerCase(Locale.ROOT);
         return PASSING.stream().anyMatch(words::contains);

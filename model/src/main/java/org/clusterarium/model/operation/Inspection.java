@@ -27,7 +27,7 @@ public interface Inspection {
     /**
      * Asks every node for its own view, INFO and configuration, and counts what slots hold.
      *
-     * @param measures to be taken besides; {@link Measure#SLOTS} costs nothing
+     * @param measures additional measurements; {@link Measure#SLOTS} costs nothing
      */
     CompletionStage<ClusterSurvey> survey(Set<Measure> measures);
 
@@ -37,10 +37,10 @@ public interface Inspection {
     }
 
     /**
-     * Looks at the slots that a plan moves, before it begins: how much they hold, which of their keys are big, and by which commands they would move.
-     * Takes seconds where there are many keys, for it must not slow the clients of the servers down.
+     * Inspects the slots that a plan moves, before it begins: their size, their big keys, and the commands that would move them. Takes seconds with many keys,
+     * because it must not slow down the servers' clients.
      *
-     * @param progress counts the keys that were looked at
+     * @param progress counts the inspected keys
      */
     CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress);
 
@@ -57,12 +57,12 @@ public interface Inspection {
      */
     CompletionStage<Plan> configure(String option, String value, Set<String> nodes);
 
-    /** Asks a server that is no member whether it could become one: fails if it holds keys, knows other nodes, or is no cluster node. */
+    /** Checks whether a server outside the cluster can join it. Fails if it holds keys, knows other nodes, or is not a cluster node. */
     CompletionStage<EmptyNode> candidate(NodeAddress address);
 
     /**
-     * How many keys each database of a server outside the cluster has; those without keys are left out. An import from there logs in the same way, as
-     * long as the deployment is open: nothing of it is written down.
+     * Returns the key count of each non-empty database of a server outside the cluster. An import from there reuses this login while the deployment is open; it is
+     * never saved.
      *
      * @param user empty for the default user
      * @param secrets with the password of the server, if it asks for one

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Notices a node that answers OK to commands that take keys away, and keeps the keys. A step that lists keys until none is left would never end there. */
+/** Detects a node that replies OK to commands that remove keys, but keeps the keys. A step that lists keys until none is left would loop forever there. */
 public final class LeavingKeys {
-    /** Other databases may have a key of the same name. */
+    /** How often the same key may be confirmed in a row. Some repeats are normal, because other databases may have a key of the same name. */
     private static final int MAX_RETURNS = 1_000;
 
     private byte @Nullable [] gone;

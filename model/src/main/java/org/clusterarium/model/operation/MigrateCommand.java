@@ -15,13 +15,13 @@ import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * MIGRATE to one server: its words, how many keys it takes, and what its reply means.
+ * Builds MIGRATE commands for one target, sizes their batches and classifies their replies.
  *
  * @param target the address at which the source reaches the target
  * @param login the words {@code AUTH2 user password} or {@code AUTH password}; empty for none
  */
 public record MigrateCommand(NodeAddress target, List<byte[]> login) {
-    /** Stands for the reply to keys that were not sent, because their target has just kept the source waiting. It must give a sign of life first. */
+    /** The placeholder reply for keys that were not sent because their target has just stalled the source. The target must respond again first. */
     public static final NodeReply WITHHELD = new NodeReply.Error("WITHHELD the target is silent");
 
     /** What MIGRATE puts before an error that comes from the target ({@code cluster.c}, migrateCommand). */
@@ -58,7 +58,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         return reply.complaint().startsWith(FROM_TARGET);
     }
 
-    /** Whether a node was waited for as long as a reply may take. A connection that fails at once is no timeout. */
+    /** Whether the reply means that a timeout expired. A connection that fails at once is not a timeout. */
     public static boolean isTimeout(NodeReply reply) {
         return reply instanceof NodeReply.Unreachable lost
                 ? lost.kind() == TroubleKind.NO_ANSWER
@@ -70,17 +70,17 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         OK,
         /** The source has released the slot, and sends clients to the target. */
         RELEASED,
-        /** The relay has not moved the slot, and all is as before. */
+        /** The relay has not moved the slot; nothing has changed. */
         DECLINED,
         /** The target has a key of this name already. */
         KEY_EXISTS,
         /** Source and target did not finish in time; some keys may be at both. */
         TIMED_OUT,
-        /** The node is loading or busy, or the cluster is down. Valkey 8 and later also refuse SETSLOT while replicas are late to take it. */
+        /** The node is loading or busy, or the cluster is down. Valkey 8 and later also refuse SETSLOT while replicas have not acknowledged it. */
         TRY_AGAIN,
-        /** The node refused for good. */
+        /** The node refused permanently. */
         REFUSED,
-        /** It may or may not have been done. */
+        /** No reply came: the command may or may not have run. */
         NO_REPLY,
         /** See {@link MigrateCommand#WITHHELD}. */
         NOT_SENT;
@@ -105,9 +105,9 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     /**
      * The limits of a batch.
      *
-     * @param fewKeys that a batch has at least, as long as they take no longer than {@code mostMicros}
-     * @param listedKeys most keys that are listed of a slot at once
-     * @param targetMicros what a batch should take, microseconds: that long no client of the source is served
+     * @param fewKeys minimum keys of a batch, as long as they take no longer than {@code maxMicros}
+     * @param listedKeys maximum keys of a slot that are listed at once
+     * @param targetMicros desired duration of a batch in microseconds; the source serves no client meanwhile
      */
     public record BatchLimits(
             int firstKeys,
@@ -120,15 +120,15 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             int leastTimeoutMillis,
             int mostTimeoutMillis) {
         /**
-         * A pause of 1 ms is hardly seen. The timeout begins far below redis-cli's 60 s: while a source waits for a target that hangs it serves no client, not
-         * even the cluster bus, and would be taken for dead itself. A big key gets more time with each attempt.
+         * A pause of 1 ms is hardly noticed. The timeout starts far below redis-cli's 60 s. A source that waits for a hanging target serves neither clients nor the
+         * cluster bus, and would be considered dead itself. A big key gets more time with each attempt.
          */
         public static final BatchLimits DEFAULT = new BatchLimits(100, 32, 5_000, 1_000, 1_000, 20_000, 1_000, 960_000);
     }
 
     /**
-     * How many keys one MIGRATE takes, or several that are sent together, and for how long it may last. While they run the source serves no client, so
-     * the size follows the time that the last ones took: halfway between quick and unnoticed. Immutable.
+     * The key count and timeout of the next batch: one MIGRATE, or several that are sent together. The source serves no client during a batch, so the size adapts to
+     * the last duration, balancing throughput and latency. Immutable.
      *
      * @param keys of the next batch, at least 1
      * @param timeoutMillis of the next batch
@@ -145,7 +145,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         }
 
         /**
-         * After a batch that went well.
+         * Returns the next size after a successful batch.
          *
          * @param moved keys of the batch
          * @param micros that it took, microseconds
@@ -154,9 +154,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             long wanted = keys;
             if (micros > limits.targetMicros()) {
                 long unnoticed = moved * limits.targetMicros() / micros;
-                // a machine that is busy with something else makes everything slow: that is no reason for batches of a
-                // few
-                // keys
+                // a busy machine makes everything slow, which is no reason for tiny batches
                 long few = Math.min(limits.fewKeys(), moved * limits.mostMicros() / micros);
                 wanted = Math.min(keys, Math.max(1, Math.max(unnoticed, few)));
             } else if (moved >= keys / GROWTH && micros * GROWTH <= limits.targetMicros()) {
@@ -166,13 +164,13 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             return with(wanted, timeoutMillis);
         }
 
-        /** How many of so many keys go next: equal shares, and no rest that is not worth a command. */
+        /** Returns how many of the remaining keys to send next. They are split evenly, so that no tiny batch is left over. */
         public int share(int left) {
             int shares = Math.max(1, (left + keys / GROWTH) / keys);
             return (left + shares - 1) / shares;
         }
 
-        /** After a batch that was not done in time: a key may be big, so fewer keys, and more time. */
+        /** Returns the next size after a timeout: fewer keys and more time, because a key may be big. */
         public BatchSize afterTimeout() {
             return with(keys / SHRINKAGE, (long) timeoutMillis * GROWTH);
         }
@@ -184,17 +182,17 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     }
 
     /**
-     * Keys that MIGRATE takes long for: each goes alone, and with time enough. With others in one command, none of them would arrive in time.
+     * Keys that are slow to migrate. Each is sent alone with a longer timeout, because a shared command would time out.
      *
-     * @param bytes that the source needs for them
+     * @param bytes memory of each key on the source
      */
     public record BigKeys(Map<ByteBuffer, Long> bytes) {
         public static final BigKeys NONE = new BigKeys(Map.of());
 
-        /** From here on a key is big: source and target serve no client for some 50 ms. */
+        /** The size from which a key counts as big: source and target are blocked for about 50 ms. */
         public static final long MIN_BYTES = 8 << 20;
 
-        /** Far below what was measured ({@code MoveRates}), for machines that are slow or busy with something else. */
+        /** The assumed transfer rate. Far below the measured one ({@code MoveRates}), to allow for slow or busy machines. */
         private static final long BYTES_PER_MILLI = 5_000;
 
         public BigKeys {
@@ -206,7 +204,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             return bytes.isEmpty() || keys.stream().noneMatch(this::isBig);
         }
 
-        /** How many keys go together, from the first of a list. */
+        /** Returns how many keys from the start of the list can share one command. */
         int together(List<byte[]> keys, int most) {
             int end = Math.min(most, keys.size());
             if (bytes.isEmpty() || isBig(keys.get(0))) {

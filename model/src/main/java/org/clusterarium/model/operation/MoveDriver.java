@@ -15,7 +15,7 @@ public enum MoveDriver {
      * The best driver for two nodes.
      *
      * @param source sub-commands of CLUSTER that the source has, in upper case
-     * @param target as well, of the target
+     * @param target sub-commands of CLUSTER that the target has, in upper case
      */
     public static MoveDriver choose(Set<String> source, Set<String> target) {
         if (source.contains("MIGRATION") && target.contains("MIGRATION")) {

@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * @param id chosen by the caller; names its journal
  * @param before the cluster when the operation was prepared
- * @param slotsPerStep most slots of one step
+ * @param slotsPerStep maximum slots in one step
  */
 public record Operation(String id, Plan plan, ClusterTopology before, int slotsPerStep, List<OperationStep> steps) {
     /** Slots of one step unless chosen otherwise: few enough to stop soon, enough to fill a pipeline. */

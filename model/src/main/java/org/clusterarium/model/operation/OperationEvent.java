@@ -11,8 +11,8 @@ public sealed interface OperationEvent {
     record Begun(int step) implements OperationEvent {}
 
     /**
-     * From now on keys are copied before the source marks their slot ({@link org.clusterarium.model.deployment.SlotRelay}): what a target has of such a
-     * slot may be thrown away.
+     * Marks that keys are now copied before the source marks their slot ({@link org.clusterarium.model.deployment.SlotRelay}). A target's copies of such a slot may
+     * be discarded.
      */
     @WireName("Copying")
     record Copying() implements OperationEvent {}
@@ -26,7 +26,7 @@ public sealed interface OperationEvent {
     record Paced(long keysPerSecond) implements OperationEvent {}
 
     /**
-     * How a server was before it was handed over for a restart, or how it came back. A server that is seen without keys in between is noted, too.
+     * The state of a server before it was handed over for a restart, or after it came back. A server that is seen without keys in between is noted, too.
      *
      * @param returned whether it had been restarted and accepted by then
      * @param runId of its process
@@ -46,7 +46,7 @@ public sealed interface OperationEvent {
     @WireName("Done")
     record Done(int step) implements OperationEvent {}
 
-    /** A step stopped at a safe point before it was complete: nothing of it is open; what it did so far it will find done. */
+    /** A step stopped early at a safe point. It left nothing open, and skips its finished work when it is resumed. */
     @WireName("Stopped")
     record Stopped(int step) implements OperationEvent {}
 
@@ -54,19 +54,19 @@ public sealed interface OperationEvent {
     @WireName("Failed")
     record Failed(int step, Reason reason) implements OperationEvent {}
 
-    /** A person wants it to stop at the next safe point, to go on later. */
+    /** The user asks to pause the operation at the next safe point. */
     @WireName("Pause")
     record Pause() implements OperationEvent {}
 
-    /** It goes on: after a pause, a failure, or an interruption. */
+    /** The operation continues after a pause, a failure or an interruption. */
     @WireName("Resume")
     record Resume() implements OperationEvent {}
 
-    /** A person wants it to stop at the next safe point for good. */
+    /** The user asks to cancel the operation at the next safe point. */
     @WireName("Cancel")
     record Cancel() implements OperationEvent {}
 
-    /** The application ended without a word; noted by the next one. Steps that were under way may have left something open. */
+    /** The application ended unexpectedly; recorded by the next process. Steps that were under way may have left something open. */
     @WireName("Interrupted")
     record Interrupted() implements OperationEvent {}
 }

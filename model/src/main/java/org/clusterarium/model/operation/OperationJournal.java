@@ -14,8 +14,8 @@ import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * The journal of an operation: text that only grows. It has the plan and the cluster as it was, then one line per event. It names no keys and no secrets.
- * A last line that was cut off is ignored; any other damage is an error.
+ * The journal of an operation: an append-only text. It has the plan and the cluster as it was, then one line per event. It names no keys and no secrets. A last line
+ * that was cut off is ignored; any other damage is an error.
  *
  * @param torn whether the last line was cut off by a crash. Before more is written, the file is cut behind its last line feed.
  */
@@ -29,7 +29,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
         entries = List.copyOf(entries);
     }
 
-    /** Where the operation stood after the last entry. */
+    /** Returns the state of the operation after the last entry. */
     public OperationState state() {
         OperationState state = OperationState.of(operation);
         for (JournalEntry entry : entries) {
@@ -41,7 +41,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
     /** What an operation is prepared from. */
     public record Header(String id, int slotsPerStep, Plan plan, ClusterTopology before) {}
 
-    /** Writes everything but events; to be on disk before the first event. */
+    /** Writes the header, which must be on disk before the first event. */
     public static void writeHeader(Operation operation, Appendable out) throws IOException {
         HEADER.write(new Header(operation.id(), operation.slotsPerStep(), operation.plan(), operation.before()), out);
     }

@@ -4,10 +4,10 @@ import java.util.Collection;
 import java.util.Comparator;
 
 /**
- * How hard an operation may drive the servers.
+ * The rate limits of an operation.
  *
- * @param keysPerSecond most keys moved per second, of all moves together; 0 for no limit
- * @param slotsPerSecond most slots moved per second, so that people can watch; 0 for no limit. Journals do not keep it
+ * @param keysPerSecond maximum keys moved per second, by all moves together; 0 for no limit
+ * @param slotsPerSecond maximum slots moved per second, so that people can watch; 0 for no limit. Journals do not store it
  */
 public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     public static final OperationPace FULL = new OperationPace(0);
@@ -15,7 +15,7 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     /** The pace of labs: a third of the slots of one of three masters moves in ten seconds. */
     public static final OperationPace CLASSROOM = new OperationPace(0, 180);
 
-    /** So often the slot map changes while slots are limited. */
+    /** How often per second the slot map changes while the slot rate is limited. */
     private static final int STEPS_PER_SECOND = 5;
 
     /** Without a limit of slots. */
@@ -34,10 +34,10 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     }
 
     /**
-     * How many slots may be open at once so that the keys of all of them travel within a second: a stop waits until they are closed.
+     * Returns how many slots may be open at once so that all their keys move within a second. A stop waits until they are closed.
      *
-     * @param keys of each slot that has any
-     * @param wanted most of them
+     * @param keys the key count of each non-empty slot
+     * @param wanted the maximum number of slots
      * @return at least 1
      */
     public int openSlots(Collection<Long> keys, int wanted) {
@@ -58,7 +58,7 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
         return slotsPerSecond == 0 ? possible : Math.clamp(slotsPerSecond / STEPS_PER_SECOND, 1, possible);
     }
 
-    /** The least time that so many slots take, in milliseconds. */
+    /** The minimum time in milliseconds for moving this many slots. */
     public long millisFor(int slots) {
         return slotsPerSecond == 0 ? 0 : slots * 1_000L / slotsPerSecond;
     }

@@ -10,20 +10,19 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * An operation at a moment.
+ * The progress of an operation at one moment.
  *
- * @param doneSlots moved so far, those found moved already included
- * @param allSlots to be moved in all
- * @param slotsByStep slots moved so far of steps that may not be done, by number
+ * @param doneSlots slots moved so far, including those found already moved
+ * @param allSlots total slots to move
+ * @param slotsByStep slots moved so far by steps that may be unfinished, by step number
  * @param movedKeys since it was started or resumed
- * @param travelling estimate of how many slots' worth of keys have travelled while servers move slots by themselves and are not done; 0 if nothing
- *     is estimated
- * @param elapsedMillis since it was started or resumed, pauses left out
- * @param remainingMillis estimate until its end, empty while there is no telling
+ * @param travelling estimated progress of unfinished atomic migrations, in slots; 0 if nothing is estimated
+ * @param elapsedMillis since it was started or resumed, without pauses
+ * @param remainingMillis estimated time left; empty while unknown
  * @param pace as last chosen
  * @param waitsForPerson whether a host is handed over and {@link Operations#proceed()} is awaited
  * @param awaited what keeps a step waiting for longer than usual; empty while nothing does
- * @param problem why it stopped or did not go on when it was asked to, if that is no failure of a step; empty if there is none
+ * @param problem why it stopped or did not resume when asked to, unless a step has failed; empty if there is none
  */
 public record OperationProgress(
         OperationState state,
@@ -42,7 +41,7 @@ public record OperationProgress(
         slotsByStep = Map.copyOf(slotsByStep);
     }
 
-    /** Without a problem, and with keys that were counted. */
+    /** Creates a progress value with exact key counts and no problem. */
     public OperationProgress(
             OperationState state,
             int doneSlots,

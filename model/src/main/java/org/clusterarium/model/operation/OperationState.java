@@ -18,9 +18,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Where an operation stands: a fold over its events, the same live and from the journal. Immutable. Legal transitions of a step: PENDING,
- * FAILED or INTERRUPTED to BEGUN; BEGUN to DONE, PENDING (stopped), FAILED or INTERRUPTED. Steps begin only without a request for a pause or the
- * end and no step has failed since the last {@link OperationEvent.Resume}.
+ * The state of an operation: a fold over its events, the same live and from the journal. Immutable. Legal transitions of a step: PENDING, FAILED or INTERRUPTED to
+ * BEGUN; BEGUN to DONE, PENDING (stopped), FAILED or INTERRUPTED. Steps begin only if no pause or cancellation is requested and no step has failed since the last
+ * {@link OperationEvent.Resume}.
  */
 public final class OperationState {
     private enum Request {
@@ -34,7 +34,7 @@ public final class OperationState {
     private final Map<Integer, Reason> reasons;
     private final Request request;
 
-    /** The events so far, without the many by which steps begin and end. */
+    /** The events so far, except the frequent Begun and Done events. */
     private final List<OperationEvent> memory;
 
     private OperationState(
@@ -68,10 +68,7 @@ public final class OperationState {
         return Optional.ofNullable(reasons.get(step));
     }
 
-    /**
-     * Whether a target once had keys that did not come from this operation. From then on keys at a target may come from others, and are
-     * replaced only by a person who says so.
-     */
+    /** Whether a step has failed on keys at a target that did not come from this operation. Afterwards, keys at a target are replaced only with the user's consent. */
     public boolean metForeignKeys() {
         return remembered(OperationEvent.Failed.class)
                 .anyMatch(failed -> Remedy.of(failed.reason()) == Remedy.REPLACE_OR_REMOVE);
@@ -82,7 +79,7 @@ public final class OperationState {
         return memory.contains(new OperationEvent.Copying());
     }
 
-    /** Whether all is as it was: what was tried only reads, or was refused. Then there is nothing to go on with, or to take back. */
+    /** Whether the operation failed without changing anything, because its steps only read or were refused. Then there is nothing to resume or undo. */
     public boolean hasChangedNothing() {
         // what was stopped at a safe point is pending as well, and may have moved a part
         return !steps(StepStatus.FAILED).isEmpty()
@@ -104,19 +101,19 @@ public final class OperationState {
                         .isPresent();
     }
 
-    /** A server that has not answered may have taken the value. */
+    /** Whether a server has explicitly refused a setting. A server that did not reply may have applied it. */
     private boolean isRefusedSetting(Reason reason) {
         return operation.plan().kind() == PlanKind.CONFIGURE
                 && reason.what() == PlanObstacle.TAKES_IT_NOT
                 && reason.all().noneMatch(cause -> cause.what() == PlanObstacle.NO_REPLY);
     }
 
-    /** What was noted of servers that were handed over, in order. */
+    /** The recorded states of servers that were handed over for a restart, in order. */
     public List<OperationEvent.Noted> notes() {
         return remembered(OperationEvent.Noted.class).toList();
     }
 
-    /** What was checked on the servers and found right, each kind once. Empty after a loss, because these checks are true only of a part. */
+    /** The checks that passed on the servers, each kind once. Empty after a data loss, because they then hold only for part of the data. */
     public List<Reason> checks() {
         if (!losses().isEmpty()) {
             return List.of();
@@ -174,7 +171,7 @@ public final class OperationState {
         return checks().stream().filter(check -> !unsaved.contains(check)).toList();
     }
 
-    /** What the checks have found missing. No roll-back brings it back. */
+    /** The data losses that the checks have found. A rollback cannot undo them. */
     public List<Reason> losses() {
         return remembered(OperationEvent.Verified.class)
                 .map(OperationEvent.Verified::result)
@@ -189,7 +186,7 @@ public final class OperationState {
         return phase() == OperationPhase.DONE && doubts().isEmpty();
     }
 
-    /** As it was chosen last. */
+    /** The most recently chosen pace. */
     public OperationPace pace() {
         return remembered(OperationEvent.Paced.class)
                 .map(paced -> new OperationPace(paced.keysPerSecond()))
@@ -229,13 +226,13 @@ public final class OperationState {
         return untouched ? OperationPhase.READY : OperationPhase.RUNNING;
     }
 
-    /** Whether it changes the servers, or will go on to. One that has failed does not: it is no maintenance, and another plan may take its place. */
+    /** Whether the operation is changing the servers or will continue to. A failed one does not count: it is not maintenance, and another plan may replace it. */
     public boolean isUnderWay() {
         OperationPhase phase = phase();
         return phase != OperationPhase.DONE && phase != OperationPhase.CANCELLED && phase != OperationPhase.FAILED;
     }
 
-    /** The steps that may begin now, in order, each of which leaves room for the next. */
+    /** Returns the steps that may begin now, in order. Together with the running ones they stay within the concurrency limits. */
     public List<OperationStep> ready(MoveConcurrency concurrency) {
         if (request != Request.RUN || statuses.contains(StepStatus.FAILED)) {
             return List.of();
@@ -258,7 +255,7 @@ public final class OperationState {
         return ready;
     }
 
-    /** Whether a step before this one has yet to move some of the same slots: a way back may send them there and back again. */
+    /** Whether an earlier step has yet to move some of the same slots. A rollback may move them twice. */
     boolean awaitsEarlier(OperationStep step) {
         SlotSet slots = step.move().map(SlotMove::slots).orElse(SlotSet.EMPTY);
         return operation.steps().subList(0, step.number()).stream()
@@ -367,7 +364,7 @@ public final class OperationState {
         /** A step failed; others are still under way. */
         FAILING,
         FAILED,
-        /** The application ended meanwhile. */
+        /** The application ended while the operation was running. */
         INTERRUPTED,
         DONE
     }
@@ -385,9 +382,9 @@ public final class OperationState {
     }
 
     /**
-     * How many slot moves run beside each other.
+     * How many slot moves run concurrently.
      *
-     * @param perSource from one node; its single thread serves clients between the moves, so more than 1 is unkind to them
+     * @param perSource from one node; its single thread serves clients between the moves, so more than 1 increases their latency
      * @param perTarget to one node
      */
     public record MoveConcurrency(int perSource, int perTarget) {

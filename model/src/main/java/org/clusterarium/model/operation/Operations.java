@@ -27,27 +27,27 @@ public interface Operations {
     /** Asks for a stop at the next safe point. Does nothing while nothing is under way. */
     void pause();
 
-    /** Goes on after a pause or a failure. */
+    /** Resumes the operation after a pause or a failure. */
     void resume();
 
-    /** Asks for the end at the next safe point; what was moved stays moved, and {@link RecoveryAdvisor} knows the way back. */
+    /** Requests cancellation at the next safe point. Moved slots stay moved; {@link RecoveryAdvisor} can plan a rollback. */
     void cancel();
 
-    /** Changes how hard the servers are driven, from the next command on. */
+    /** Changes the rate limits, from the next command on. */
     void setPace(OperationPace pace);
 
-    /** The person has done with the host of {@link org.clusterarium.model.plan.PlanStep.HandOver}: the operation goes on. */
+    /** Confirms that the user has finished working on the host of {@link org.clusterarium.model.plan.PlanStep.HandOver}, so that the operation continues. */
     void proceed();
 
     /** Operations on this cluster whose application ended before they did, the newest first. */
     CompletionStage<List<UnfinishedOperation>> unfinished();
 
-    /** Goes on with one that was left. */
+    /** Resumes an unfinished operation. */
     CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace);
 
-    /** Takes one that was left back, as far as there is a way. */
+    /** Rolls back an unfinished operation, as far as possible. */
     CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace);
 
-    /** Counts one that was left as cancelled; takes nothing away but copies of keys that did not move. */
+    /** Marks an unfinished operation as cancelled. Deletes nothing except copies of keys that did not move. */
     CompletionStage<Void> leave(String id);
 }

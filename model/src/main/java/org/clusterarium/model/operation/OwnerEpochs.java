@@ -4,10 +4,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * Whether a claim to a slot will win. The bus gives a slot to the claim with the greatest configEpoch, and takes it from owners with a lower one,
- * with its keys. A target that closes an import takes an epoch above all that it knows of ({@code cluster.c},
- * clusterBumpConfigEpochWithoutConsensus), so it must know the source's latest first: right after slots went the other way it may not, and an old
- * message of the source, still on its way, would win the slot back.
+ * Checks whether a target's claim to a slot will win. The bus gives a slot to the claim with the greatest configEpoch; the previous owner loses it with its keys. A
+ * target that closes an import takes an epoch above all that it knows ({@code cluster.c}, clusterBumpConfigEpochWithoutConsensus), so it must first know the
+ * source's latest. Right after a move in the opposite direction it may not. An old message from the source could then win the slot back.
  */
 public final class OwnerEpochs {
     private OwnerEpochs() {}

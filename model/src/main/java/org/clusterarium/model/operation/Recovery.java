@@ -10,13 +10,12 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 
 /**
- * What can be done about an interrupted operation.
+ * The options for an interrupted operation: resume it, roll it back, or leave it.
  *
  * @param steps advice for every step that is not known to be done, in order
- * @param rollBack the way back: first what is half moved is brought to its end, for only then can it go back without a key being out of reach;
- *     then all that was done is undone
- * @param irreversible steps that the way back does not take back, or not wholly
- * @param left what is half done and stays so if nothing is done about it; empty means that leaving it does no harm
+ * @param rollBack first completes half-moved slots, so that no key becomes unreachable, and then undoes everything that was done
+ * @param irreversible steps that the rollback undoes only in part or not at all
+ * @param left what stays half done without further action; if empty, leaving the operation does no harm
  */
 public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irreversible, List<Reason> left) {
     public Recovery {
@@ -26,9 +25,9 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
     }
 
     /**
-     * The way back, if it reaches all that was begun.
+     * Returns the rollback plan if it covers everything that was begun.
      *
-     * @throws RefusedException while a node does not answer that may have a part of it
+     * @throws RefusedException while a node that may hold half-moved slots does not answer
      */
     public Plan wayBack() {
         left.stream()
@@ -40,7 +39,7 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
         return rollBack;
     }
 
-    /** The refusal to go back while slots may still be on their way. */
+    /** Creates the exception that refuses a rollback while slots may still be moving. */
     public static RefusedException noWayBack(Reason reason) {
         return new RefusedException("There is no way back yet: " + reason.text(), reason);
     }
@@ -57,22 +56,21 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
     /**
      * What an interrupted operation's step needs, given the cluster as it is.
      *
-     * @param resumeAs the step as it must be carried out now: with the nodes that have taken the place of others meanwhile, and without the slots
-     *     that have arrived and are told to both ends
+     * @param resumeAs the step as it must run now: with the successors of replaced nodes, and without the slots whose move both ends have completed
      * @param reason why it is blocked; empty otherwise
      */
     public record StepAdvice(OperationStep step, Verdict verdict, PlanStep resumeAs, Optional<Reason> reason) {
         /** What is to be done. */
         public enum Verdict {
-            /** Nothing: the cluster is as the step wanted it. */
+            /** Nothing to do: the step's result is already in place. */
             ALREADY_DONE,
-            /** Carry it out; it was not begun. */
+            /** Run the step; it has not begun. */
             TO_DO,
-            /** Carry it out again: it was begun and left something half done, which doing it again completes. */
+            /** Run the step again to complete what it left half done. */
             TO_COMPLETE,
-            /** Nothing: the nodes that it is about are gone. */
+            /** Nothing to do: the step's nodes are gone. */
             NOT_NEEDED,
-            /** It cannot be carried out now. */
+            /** The step cannot run now. */
             BLOCKED
         }
 

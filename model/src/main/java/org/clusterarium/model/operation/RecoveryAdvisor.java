@@ -33,8 +33,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Compares the journal of an interrupted operation with the cluster as its nodes see it, and says what each step needs. The cluster is believed
- * more than the journal: a step may have been done without the journal saying so, and servers may have failed over meanwhile.
+ * Compares the journal of an interrupted operation with the cluster as its nodes see it, and says what each step needs. The cluster takes precedence over the
+ * journal: a step may have been done without the journal saying so, and servers may have failed over meanwhile.
  */
 public final class RecoveryAdvisor {
     private final OperationState state;
@@ -45,7 +45,7 @@ public final class RecoveryAdvisor {
     private final List<PlanStep> toComplete = new ArrayList<>();
     private final List<PlanStep> done = new ArrayList<>();
     private final List<Reason> left = new ArrayList<>();
-    /** Moves that were done, to shards without a living node. */
+    /** Completed moves whose target shard has no live node. */
     private final List<PlanStep> stranded = new ArrayList<>();
 
     private SlotSet movedOn = SlotSet.EMPTY;
@@ -57,7 +57,7 @@ public final class RecoveryAdvisor {
         this.now = asTheyAnswer(views);
     }
 
-    /** The cluster as its nodes see it; those that gave no view are suspected to have failed. */
+    /** Merges the views, and flags nodes that gave no view as PFAIL. */
     static ClusterTopology asTheyAnswer(List<NodeView> views) {
         Set<NodeId> answering = views.stream().map(NodeView::observer).collect(Collectors.toSet());
         ClusterTopology merged = MergedView.of(views);
@@ -66,7 +66,7 @@ public final class RecoveryAdvisor {
                 .toList());
     }
 
-    /** A node that does not answer us cannot help, even if others reach it. */
+    /** Flags a node as PFAIL. A node that does not answer this program is unusable, even if others reach it. */
     private static ClusterNode suspected(ClusterNode node) {
         Set<NodeFlag> flags = EnumSet.of(NodeFlag.PFAIL);
         flags.addAll(node.flags());
@@ -82,7 +82,7 @@ public final class RecoveryAdvisor {
     }
 
     private Recovery advise() {
-        // the last first: where a slot is now tells of the last move that it has made, not of those before
+        // last step first: a slot's current owner reflects only its last move
         for (int number = operation.steps().size() - 1; number >= 0; number--) {
             OperationStep step = operation.steps().get(number);
             if (step.move().isPresent()) {
@@ -102,7 +102,7 @@ public final class RecoveryAdvisor {
         return new Recovery(revised(), rollBack, irreversible, left);
     }
 
-    /** The cluster as it was, with the newcomers that it has met since, and without those that it has sent away. */
+    /** Returns the cluster before the operation, plus the nodes that it has added and minus those that it has removed. */
     private ClusterTopology known() {
         Set<NodeId> met = new TreeSet<>();
         List<PlanStep> steps = new ArrayList<>();
@@ -122,7 +122,7 @@ public final class RecoveryAdvisor {
                         .toList());
     }
 
-    /** The advice in order: a step may need what those before it will have done, or find another cluster than it was planned for. */
+    /** Revises the advice in step order: a step may depend on earlier steps, or find a different cluster than it was planned for. */
     private List<StepAdvice> revised() {
         ClusterTopology then = withServersHandedOver();
         ClusterTopology known = known();
@@ -139,7 +139,10 @@ public final class RecoveryAdvisor {
         return revised;
     }
 
-    /** Outside a cluster a master forgets a server that is stopped, or has started as a master. The steps after its hand-over bring it back. */
+    /**
+     * Returns the topology plus the servers handed over last, which later steps bring back. Outside a cluster, a master forgets a replica that stopped or restarted
+     * as a master.
+     */
     private ClusterTopology withServersHandedOver() {
         if (now.has(Capability.BUS)) {
             return now;
@@ -201,7 +204,7 @@ public final class RecoveryAdvisor {
         if (lostMarks
                 && state.status(step.number()) != StepStatus.PENDING
                 && !progress.fresh().isEmpty()) {
-            // before Valkey 8 marks go with the master that had them, and keys may have left before
+            // before Valkey 8, a failover loses the migration marks, and keys may already have moved
             toComplete.add(new PlanStep.MoveKeys(to, from, progress.fresh()));
             left.add(Reason.of(PlanObstacle.KEYS_LEFT, progress.fresh(), to));
         }
@@ -238,7 +241,7 @@ public final class RecoveryAdvisor {
                 .isPresent();
     }
 
-    /** The source is dead or was sent away, or has become one with the target: what the target has is all that can be had. */
+    /** Advises on a move whose source is dead, removed, or now the same node as the target. Only what the target has can be recovered. */
     private void adviseWithoutSource(OperationStep step, SlotMove move, SlotSet slots, ClusterNode target) {
         SlotSet arrived = slots.and(target.slots());
         SlotSet missing = slots.minus(arrived);
@@ -285,7 +288,7 @@ public final class RecoveryAdvisor {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** A target that steps before this one have yet to make a master of this cluster. */
+    /** Returns the target as it will be once earlier, unfinished steps have made it a master of this cluster. */
     private Optional<ClusterNode> awaited(OperationStep step, NodeId target) {
         List<PlanStep> before = operation.steps().subList(0, step.number()).stream()
                 .filter(earlier -> state.status(earlier.number()) != StepStatus.DONE)
@@ -297,7 +300,7 @@ public final class RecoveryAdvisor {
                 .filter(node -> node.isMaster() && node.isUsable());
     }
 
-    /** What the way back has to bring home: each slot from where it is to where it was before the first step. */
+    /** Records moved slots for the rollback, which returns each slot to its owner before the first step. */
     private void noteArrived(SlotSet arrived, NodeId target, NodeId from, NodeId to) {
         SlotSet away = arrived.minus(operation.before().slotsOf(target));
         for (ClusterNode owner : operation.before().masters()) {
@@ -320,7 +323,7 @@ public final class RecoveryAdvisor {
         return Successor.of(node, operation.before(), now);
     }
 
-    /** The master in the place of the node, or the node itself if it has nothing any more. */
+    /** Returns the node's successor as master, or the node itself if it has given away all its slots. */
     private Optional<ClusterNode> place(NodeId node) {
         return successor(node)
                 .or(() -> now.node(node).filter(one -> Successor.hasGivenAll(node, operation.before(), now)));
@@ -347,7 +350,7 @@ public final class RecoveryAdvisor {
             left.add(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node()));
         }
         if (step.step() instanceof PlanStep.Reset reset && isForgotten(reset.node())) {
-            // nothing takes that back: a node that all have forgotten must not go on as a member
+            // this cannot be undone: a node that all have forgotten must not continue as a member
             toComplete.add(reset);
             left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
         }
@@ -358,8 +361,8 @@ public final class RecoveryAdvisor {
     }
 
     /**
-     * Roles change and change back, and nodes come and go: what they are now says nothing about a step whose turn has not come. If another hand has
-     * done it, the step finds that out by itself.
+     * Whether a step is done. The cluster's state counts only for steps whose turn has come, because roles and members can change back. A later step detects outside
+     * changes itself.
      */
     private boolean hasHappened(OperationStep step) {
         return state.status(step.number()) == StepStatus.DONE || !isYetToCome(step) && isDone(step.step());

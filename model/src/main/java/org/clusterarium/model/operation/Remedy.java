@@ -6,35 +6,35 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.Reason;
 
-/** What a person can do about the failure of a step, told from its reason. Beside each of these going on later or going back is possible. */
+/** What the user can do about a failed step, derived from its reason. Resuming later or rolling back is always possible too. */
 public enum Remedy {
-    /** The target has keys that did not come from there: look at them, then remove them, or allow that they are replaced. */
+    /** The target has keys that did not come from the source: inspect them, then remove them or allow them to be replaced. */
     REPLACE_OR_REMOVE,
-    /** The target is full: more memory for it. */
+    /** The target is out of memory: give it more. */
     MORE_MEMORY,
-    /** A server refuses all writes, because its disk or its replicas fail it: mend that. */
+    /** A server refuses all writes because of disk errors or missing replicas: fix that. */
     WRITES,
     /** A password is wrong or missing at one of the nodes, or its user may not do this. */
     CREDENTIALS,
-    /** A node does not answer: get it going again, or let a replica take its place. */
+    /** A node does not answer: restart it, or fail over to a replica. */
     NODE,
-    /** The cluster was down, or slots are open: it must be whole again first. */
+    /** The cluster was down, or slots are open: repair it first. */
     CLUSTER,
-    /** Nothing that could be named. */
+    /** No specific remedy is known. */
     NONE;
 
-    /** What stands in the errors of servers, by what helps. */
+    /** Fragments of server error messages, by the remedy that they indicate. */
     private static final Map<Remedy, List<String>> ERRORS = Map.of(
             REPLACE_OR_REMOVE, List.of("BUSYKEY"),
             MORE_MEMORY, List.of("OOM ", "(OOM)"),
             WRITES, List.of("MISCONF", "NOREPLICAS"),
             CREDENTIALS, List.of("NOAUTH", "WRONGPASS", "NOPERM", "invalid password"),
-            // servers that move slots by themselves tell that they lost each other
+            // in an atomic migration, servers report that they lost their connection
             NODE, List.of("IOERR", "LOADING", "refused", "connection", "Connection"),
-            // also what servers say that move no slots by themselves while some are open
+            // includes the errors of servers that refuse an atomic migration while slots are open
             CLUSTER, List.of("CLUSTERDOWN", "MASTERDOWN", "must be STABLE", "being manually"));
 
-    /** @param reason of a failed step; it may hold several reasons, of which the gravest counts */
+    /** @param reason of a failed step; it may hold several reasons, of which the most serious counts */
     public static Remedy of(Reason reason) {
         return reason.all().map(Remedy::ofOne).min(Comparator.naturalOrder()).orElse(NONE);
     }

@@ -14,11 +14,11 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Compares a server that came back from a restart with how it was before, and with those that came back earlier. What a person accepted for the first
- * server, such as another version or a new setting, is expected of the next ones.
+ * Compares a server that came back from a restart with how it was before, and with those that came back earlier. What a person accepted for the first server, such
+ * as another version or a new setting, is expected of the next ones.
  *
  * @param notes of the operation so far, in order
- * @param version that all servers shall have, such as {@code 8.6}; empty for that of the first one that came back with another
+ * @param version that all servers shall have, such as {@code 8.6}; empty to expect the version that an earlier server was upgraded to
  */
 public record RestartCheck(List<Noted> notes, String version) {
     private static final String SEPARATOR = "; ";
@@ -45,7 +45,7 @@ public record RestartCheck(List<Noted> notes, String version) {
         return settings;
     }
 
-    /** How the server was when it was handed over; empty if it did not answer then. */
+    /** Returns the server's state when it was handed over; empty if it did not answer then. */
     public Optional<Noted> before(NodeId node) {
         return notes.stream()
                 .filter(note -> !note.returned() && note.node().equals(node))
@@ -60,10 +60,10 @@ public record RestartCheck(List<Noted> notes, String version) {
     }
 
     /**
-     * What is not as it should be, so that a person must decide; the worst first.
+     * Returns the unexpected differences after a restart, the worst first. The user must decide on them.
      *
-     * @param now how the server is
-     * @param startedEmpty whether it has loaded nothing at its start
+     * @param now the server's current state
+     * @param startedEmpty whether it loaded no data at its start
      */
     public List<Reason> differences(Noted now, boolean startedEmpty) {
         Optional<Noted> before = before(now.node());
@@ -88,7 +88,7 @@ public record RestartCheck(List<Noted> notes, String version) {
     }
 
     /**
-     * What is not as it should be after the restart of a Sentinel, which has neither data nor the settings of a server.
+     * Checks a Sentinel after its restart. Only run id and version count, because it has neither data nor a server's settings.
      *
      * @param before its run id when it was handed over; empty if it did not answer then
      */
@@ -101,7 +101,7 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .map(wanted -> Reason.of(PlanObstacle.OTHER_VERSION, address, reported, wanted));
     }
 
-    /** A server that cannot read the data of the others would empty itself when it copies them. */
+    /** Reports if this server cannot read another server's RDB format. A full sync would then leave it empty. */
     private List<Reason> unreadable(Noted now) {
         Map<NodeId, Noted> latest = new LinkedHashMap<>();
         notes.forEach(note -> latest.put(note.node(), note));
@@ -114,7 +114,7 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .toList();
     }
 
-    /** A replica copies its master's keys within seconds, and then nothing tells that it lost its own. */
+    /** Whether this process was ever seen without keys. A replica syncs within seconds, which hides that it lost its own data. */
     private boolean wasSeenEmpty(Noted now) {
         return notes.stream().anyMatch(note -> note.runId().equals(now.runId()) && note.keys() == 0);
     }

@@ -9,21 +9,20 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A slot move that servers do themselves, as one of them tells of it: an entry of CLUSTER MIGRATION STATUS ({@code cluster_asm.c},
- * replyTaskStatus) or of CLUSTER GETSLOTMIGRATIONS ({@code cluster_migrateslots.c}, clusterCommandGetSlotMigrations). Both ends know a task by
- * the same name.
+ * An atomic slot migration as one server reports it: an entry of CLUSTER MIGRATION STATUS ({@code cluster_asm.c}, replyTaskStatus) or of CLUSTER GETSLOTMIGRATIONS
+ * ({@code cluster_migrateslots.c}, clusterCommandGetSlotMigrations). Both ends know a task by the same name.
  *
- * @param target id of the node that takes the slots; empty if the node does not tell, as replicas
- * @param leaves whether the slots leave the node that tells
+ * @param target id of the node that receives the slots; empty if not reported, as on replicas
+ * @param leaves whether the slots leave the reporting node
  * @param message last error or status, empty if there is none
- * @param retries how often the server has begun anew by itself
+ * @param retries how often the server has restarted the task automatically
  */
 public record ServerTask(
         String name, SlotSet slots, String target, boolean leaves, State state, String message, long retries) {
-    /** How a task is. */
+    /** The state of a task. */
     public enum State {
         RUNNING,
-        /** It has failed, and the server will begin anew within a second: a destination of CLUSTER MIGRATION never gives up. */
+        /** The task has failed, and the server will retry within a second: a destination of CLUSTER MIGRATION never gives up. */
         RETRYING,
         SUCCEEDED,
         FAILED,
@@ -77,7 +76,7 @@ public record ServerTask(
         };
     }
 
-    /** Ranges joined by blanks; other texts are no ranges. */
+    /** Parses slot ranges separated by spaces; empty if the text is malformed. */
     private static SlotSet slots(String text) {
         List<SlotRange> ranges = new ArrayList<>();
         try {

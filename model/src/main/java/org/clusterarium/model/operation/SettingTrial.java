@@ -14,16 +14,16 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 
-/** Compares a node with how it was before it got a new value of a configuration option. */
+/** Checks whether a new configuration value has harmed a node, by comparing its state before and after the change. */
 public final class SettingTrial {
-    /** A server that cannot save and therefore refuses writes refuses PING, too. INFO does not tell that. */
+    /** The queries before and after the change. PING shows whether a server refuses writes because it cannot save; INFO does not. */
     public static final List<NodeCommand> QUESTIONS =
             List.of(NodeCommand.of("PING"), NodeCommand.of("CONFIG", "GET", "min-*-to-write"), NodeCommand.of("INFO"));
 
-    /** Servers act on some options only in a task that runs once per second. */
+    /** How long to watch after the change. Servers act on some options only in a task that runs once per second. */
     public static final long WATCH_MILLIS = 1_200;
 
-    /** Clients cause the first two. The others stop no write, and the step waits for the append-only file itself. */
+    /** Obstacles that are not blamed on the option. Clients cause the first two. The others stop no write, and the step waits for the AOF itself. */
     private static final Set<WriteObstacle> NOT_FROM_OPTIONS = Set.of(
             WriteObstacle.CLIENTS_WAIT, WriteObstacle.PAUSED, WriteObstacle.AOF_REWRITE, WriteObstacle.AOF_MISSING);
 

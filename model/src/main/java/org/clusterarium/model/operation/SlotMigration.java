@@ -18,18 +18,17 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reshard sends for one slot, unless the servers move it by themselves ({@link AtomicMove}). A state machine: {@link #next} has the commands, and
+ * Moves one slot with SETSLOT and MIGRATE, where there is no atomic migration ({@link AtomicMove}). A state machine: {@link #next} has the commands, and
  * {@link #answered} takes the replies. The order keeps every key where clients find it ({@code redis-cli.c}, clusterManagerMoveSlot):
- *
  * <ol>
- *   <li>{@code CLUSTER SETSLOT IMPORTING} to the target, so that it lets redirected clients in.
- *   <li>{@code CLUSTER SETSLOT MIGRATING} to the source.
- *   <li>{@code CLUSTER GETKEYSINSLOT} and {@code MIGRATE} to the source, until all its databases are empty at once: MOVE takes keys from one to another.
- *   <li>{@code CLUSTER SETSLOT NODE} to the target first, so that the slot always has an owner. Then to the source, then to the other masters.
+ * <li>{@code CLUSTER SETSLOT IMPORTING} to the target, so that it lets redirected clients in.
+ * <li>{@code CLUSTER SETSLOT MIGRATING} to the source.
+ * <li>{@code CLUSTER GETKEYSINSLOT} and {@code MIGRATE} to the source, until all its databases are empty at once: MOVE takes keys from one to another.
+ * <li>{@code CLUSTER SETSLOT NODE} to the target first, so that the slot always has an owner. Then to the source, then to the other masters.
  * </ol>
  *
- * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. {@code RelayCommands} of {@code app} has its commands.
- * Every command may be repeated, so a lost reply does no harm.
+ * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. {@code RelayCommands} of {@code app} has its commands. Every command may be repeated, so a
+ * lost reply does no harm.
  */
 public final class SlotMigration {
     private enum Phase {
@@ -83,7 +82,7 @@ public final class SlotMigration {
     private final MigrateCommand migrate;
     private final MoveOptions options;
     private Phase phase;
-    /** The database of the keys that were listed. */
+    /** The database that the listed keys belong to. */
     private int database;
 
     private boolean isImporting;
@@ -93,7 +92,7 @@ public final class SlotMigration {
     private boolean mayHaveCopies;
     private final boolean mayRelay;
     private List<byte[]> listed = List.of();
-    /** Databases whose keys were listed since the last ones left, and the first answer that was no list. */
+    /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
     private int lists;
 
     private Optional<NodeReply> trouble = Optional.empty();
@@ -131,12 +130,12 @@ public final class SlotMigration {
         return phase == Phase.DONE;
     }
 
-    /** Why it cannot go on, empty while it can. */
+    /** Why the move has failed; empty unless it has. */
     Optional<Reason> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Whether the next request tells the target for the first time, which still bears the mark of the import that this move has set. */
+    /** Whether the next request is the first SETSLOT NODE to the target, which still has the IMPORTING mark set by this move. */
     boolean tellsImporter() {
         return phase == Phase.TELL_TARGET && isImporting && attempt == 0;
     }
@@ -149,8 +148,8 @@ public final class SlotMigration {
     /**
      * What to send now: one request, or one for each database or other master; none at the end.
      *
-     * @param quietly whether the target closes the import before it takes the slot. An importing target raises its epoch and tells every node
-     *     ({@code cluster.c}, clusterCommand), and each of them looks through all slots. Only the first slot of a step and the last of a wave need that.
+     * @param quietly whether the target closes the import before it takes the slot. An importing target raises its epoch and broadcasts it ({@code cluster.c},
+     *     clusterCommand), and every node then scans all slots. Only the first slot of a step and the last of a wave need that.
      */
     List<Request> next(BatchSize size, boolean quietly) {
         int most = size.limits().listedKeys();
@@ -181,8 +180,8 @@ public final class SlotMigration {
             case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + most));
             case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MAX_KEYS + 1));
             case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
-            // A relay without a reply may still wait at the source, until that has answered twice.
-            // The answer is ASK if the slot was released.
+            // A relay without a reply may still be queued at the source until the source has answered twice. The answer
+            // is ASK if the slot was released.
             case PROBE, PROBE_AGAIN -> to(source, NodeCommand.ofKey("EXISTS", listed.getFirst()));
             case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MAX_KEYS));
             case DROP_COPIES -> to(target, SlotRelay.drop(listed).toArray(NodeCommand[]::new));
@@ -217,7 +216,7 @@ public final class SlotMigration {
         return List.of(new Request(slot, node, List.of(commands), commands.length - 1, List.of(), attempt));
     }
 
-    /** Connections are shared, so they return to the first database. */
+    /** Builds a request for one database. It selects database 0 again afterwards, because connections are shared. */
     private Request in(int number, NodeId node, NodeCommand command, List<byte[]> keys) {
         List<NodeCommand> commands = number == 0
                 ? List.of(command)
@@ -231,7 +230,7 @@ public final class SlotMigration {
             case LIST, LIST_FEW, LIST_COPIES, LIST_LEFT, LIST_IN_THE_WAY -> true;
             default -> false;
         };
-        // what is no list must never count as an empty one
+        // a reply that is not a list must never count as an empty list
         NodeReply answer = isList && reply.isOk() && !(reply instanceof NodeReply.Array)
                 ? new NodeReply.Error("CLUSTER GETKEYSINSLOT answered with something else than a list")
                 : reply;
@@ -246,7 +245,7 @@ public final class SlotMigration {
         }
     }
 
-    /** The keys of the first database that has any leave next. */
+    /** Collects one database's key list. The keys of the first non-empty database move next. */
     private void gather(NodeReply answer) {
         if (lists == 0) {
             listed = List.of();
@@ -263,7 +262,7 @@ public final class SlotMigration {
 
     private void settle(NodeReply answer) {
         Outcome outcome = Outcome.of(answer);
-        // a source that has lost its last slot may be a replica already: nothing is left to tell it
+        // a source that has lost its last slot may already be a replica, which needs no SETSLOT
         boolean isEmptied = phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
         if (phase == Phase.LIST_LEFT || phase == Phase.LIST_IN_THE_WAY) {
             nameForeignKey(answer.texts());
@@ -271,12 +270,12 @@ public final class SlotMigration {
             told++;
             phase = told == others.size() ? Phase.DONE : phase;
         } else if (outcome == Outcome.OK || outcome == Outcome.DECLINED || outcome == Outcome.RELEASED || isEmptied) {
-            // a list that was read is no progress: the batch of which it is the beginning may fail again and again
+            // listing keys does not reset the attempts: the batch that follows may fail every time
             attempt = phase == Phase.LIST || phase == Phase.CHECK_TARGET ? attempt : 0;
             proceed(answer, outcome);
         } else if (outcome == Outcome.NOT_SENT) {
-            // no attempt of ours, but a pause: a target that was taken for dead may have to learn first that it is no
-            // master any more, and what it took until then would be lost
+            // not counted as an attempt, but pause: a target that was considered dead may not know yet that it was
+            // replaced, and keys sent to it would be lost
             attempt = Math.max(1, attempt);
             phase = phase == Phase.RELAY ? Phase.OPEN_TARGET : Phase.CHECK_TARGET;
         } else if (outcome == Outcome.REFUSED) {
@@ -284,7 +283,7 @@ public final class SlotMigration {
                     && MigrateCommand.errorCode(answer).equals("MOVED");
             fail(isLetGo ? Reason.of(PlanObstacle.TAKES_NO_KEYS, target) : saidByNode(answer));
         } else if (outcome == Outcome.KEY_EXISTS && !isReplacing()) {
-            // MIGRATE does not tell which key: those of the others that it took are at the target only
+            // MIGRATE does not name the key; the other keys of the batch are now only at the target
             phase = Phase.LIST_LEFT;
         } else {
             retry(answer, outcome);
@@ -326,7 +325,7 @@ public final class SlotMigration {
         }
     }
 
-    /** All listed keys should have left the node. */
+    /** Lists keys again after all listed keys should have left the node. Fails if the same keys keep coming back. */
     private void listAgain(Phase next, NodeId node) {
         leaving.confirmed(listed);
         phase = next;
@@ -343,7 +342,7 @@ public final class SlotMigration {
         phase = isEmpty ? Phase.TELL_TARGET : isImporting ? Phase.LIST : otherwise;
     }
 
-    /** One that both ends have, so that the user can look at it. */
+    /** Finds a key that both ends have and fails with its name, so that the user can inspect it. */
     private void nameForeignKey(List<byte[]> found) {
         if (phase == Phase.LIST_LEFT) {
             listed = found;
@@ -369,7 +368,7 @@ public final class SlotMigration {
             default -> Reason.of(PlanObstacle.MOVE_TOO_SLOW);
         };
         if (phase == Phase.MIGRATE) {
-            // what was not confirmed may have arrived: its copies are ours, and older than what the source has
+            // unconfirmed keys may have arrived: those copies are ours, and older than the source's values
             mayHaveCopies |= outcome != Outcome.TRY_AGAIN;
             phase = outcome == Outcome.TIMED_OUT ? Phase.CHECK_TARGET : Phase.LIST;
         }

@@ -16,8 +16,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * The moves of the slots of one step, in waves: all open slots are marked, then all are listed, and so on, so that the commands of a wave leave in
- * one piece, and a server writes its nodes.conf once for all of them. Not for several threads.
+ * Moves the slots of one step in waves: all open slots are marked, then all are listed, and so on. The commands of a wave are pipelined, so a server writes its
+ * nodes.conf once for all of them. Not thread-safe.
  *
  * <p>Use: send all of {@link #take}, report each answer with {@link #answered}, and take again, until {@link #isFinished()}.
  */
@@ -35,7 +35,7 @@ public final class SlotMigrationPipeline {
 
     /**
      * @param situation of each slot, from what source and target say of themselves now
-     * @param window most slots that are open at once, at least 1
+     * @param window maximum slots open at once, at least 1
      */
     public SlotMigrationPipeline(
             SlotSet slots,
@@ -108,7 +108,7 @@ public final class SlotMigrationPipeline {
         }
     }
 
-    /** Opens no more slots; those that are open are brought to their end. */
+    /** Opens no more slots; the open ones are completed. */
     public void stop() {
         stopping = true;
     }
@@ -132,7 +132,7 @@ public final class SlotMigrationPipeline {
         return doneSlots;
     }
 
-    /** Keys that arrived; such as had gone meanwhile are counted too. */
+    /** Number of keys moved, including those that had vanished before MIGRATE reached them. */
     public long movedKeys() {
         return movedKeys;
     }
@@ -141,15 +141,13 @@ public final class SlotMigrationPipeline {
      * How a legacy slot move deals with what it finds.
      *
      * @param databases how many databases the cluster has: 1, unless the server has {@code cluster-databases}
-     * @param replace whether keys that the target already has are overwritten with those of the owner; without it such a key stops the move, unless
-     *     it can only come from this very move
+     * @param replace whether keys that the target already has are overwritten with those of the owner; without it such a key stops the move, unless it can only come
+     *     from this very move
      * @param attempts how often an action is tried before the move gives up, at least 1
-     * @param ownCopies whether keys that the target of a slot has that is found open can only come from this very operation: the target had none when
-     *     the operation opened it
+     * @param ownCopies whether a target's keys in an already open slot can only come from this operation: the target had none when the operation opened it
      * @param bigKeys of the slots
      * @param relay whether slots with few keys are handed over by {@link org.clusterarium.model.deployment.SlotRelay}
-     * @param relayed whether this very operation may have left copies at a target whose source has not released the slot, and still is the master that
-     *     it was
+     * @param relayed whether this operation may have left copies at a target whose source is still the same master and has not released the slot
      */
     public record MoveOptions(
             int databases,
@@ -181,12 +179,12 @@ public final class SlotMigrationPipeline {
             return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, relay, relayed);
         }
 
-        /** With or without the permission to overwrite. */
+        /** Returns a copy with or without permission to overwrite keys at the target. */
         public MoveOptions withReplace(boolean permitted) {
             return new MoveOptions(databases, permitted, attempts, ownCopies, bigKeys, relay, relayed);
         }
 
-        /** With or without the way by this process, and with what such a way may have left behind. */
+        /** Returns a copy that says whether a relay is possible, and whether an earlier relay may have left copies. */
         public MoveOptions withRelay(boolean possible, boolean before) {
             return new MoveOptions(databases, replace, attempts, ownCopies, bigKeys, possible, before);
         }

@@ -9,12 +9,12 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * How far the slots of a move have come.
+ * Classifies the slots of a move by their progress.
  *
- * @param fresh untouched, with the source
- * @param open half done: marked, or told to one end only
- * @param moved with the target, and both know
- * @param elsewhere with a third owner
+ * @param fresh untouched, still at the source
+ * @param open half done: marked, or assigned at one end only
+ * @param moved owned by the target, as both ends know
+ * @param elsewhere owned by a third node
  */
 record SlotProgress(SlotSet fresh, SlotSet open, SlotSet moved, SlotSet elsewhere) {
     /** @param now each node as it describes itself */
@@ -28,7 +28,7 @@ record SlotProgress(SlotSet fresh, SlotSet open, SlotSet moved, SlotSet elsewher
         BitSet open = new BitSet();
         BitSet moved = ofTarget.toBits();
         BitSet elsewhere = new BitSet();
-        // few are neither here nor there
+        // only the few remaining slots need to be classified one by one
         move.slots().minus(ofSource).minus(ofTarget).stream().forEach(slot -> {
             BitSet where = switch (SlotSituation.of(slot, source, target, other(slot, source, target, now))) {
                 case FRESH -> fresh;

@@ -7,20 +7,20 @@ import org.clusterarium.model.topology.NodeId;
 
 /** How far a move of a slot has come, judged by what source and target say of themselves. */
 public enum SlotSituation {
-    /** The source owns it, nothing is marked. */
+    /** The source owns the slot, and nothing is marked. */
     FRESH,
     /** The source owns it and only the target is marked: unless the source has lost its mark, all keys that the target has are copies. */
     COPYING,
     /** The source owns it and has a mark: keys may lie on both. */
     OPEN,
     /**
-     * The target was told, the source not yet; all keys have arrived. Either both hold themselves for the owner, or the source has learned the
-     * owner by the bus, which leaves its mark of the migration: only SETSLOT takes that away ({@code cluster.c}, clusterUpdateSlotsConfigWith).
+     * All keys have arrived, and the target got SETSLOT NODE but the source did not. Either both claim the slot, or the source has learned the owner by the bus.
+     * That keeps its MIGRATING mark, which only SETSLOT removes ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      */
     TARGET_TOLD,
     /** The target owns it, the source knows, and nothing is marked. */
     MOVED,
-    /** Neither claims it and no other owner is known, or the target does and still imports: it is to be told. */
+    /** The target still needs SETSLOT NODE: either no known node claims the slot, or the target claims it and is still importing. */
     SOURCE_TOLD,
     /** A third node owns it. */
     ELSEWHERE;

@@ -17,8 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A step that moves no slots, as it must be carried out in a cluster that has changed since it was planned: with the nodes that have taken the place
- * of others, and without those that are gone.
+ * Adapts a step that moves no slots to a cluster that has changed since planning. It uses the successors of replaced nodes and drops removed ones.
  *
  * @param step as it is to be carried out
  * @param obstacle why it cannot be, empty if it can
@@ -72,7 +71,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.CloseSlots(var node, var slots) -> living(node);
                 case PlanStep.DeleteSlots(var node, var slots) -> living(node);
                 case PlanStep.Detach(var node, var master) -> living(node);
-                // the same as planned: if a node is missing by now, the step itself says so
+                // unchanged: if a node is missing by now, the step itself reports that
                 default -> as(step);
             };
         }
@@ -84,7 +83,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .toList();
         }
 
-        /** A server that lost its {@code nodes.conf} has joined again with another id: it is still the one at this address. */
+        /** Returns the node's current id. A server that lost its {@code nodes.conf} rejoins with a new id, so it is matched by address. */
         private NodeId asItCameBack(NodeId node) {
             boolean isThere = then.isUsable(node);
             return isThere
@@ -100,14 +99,14 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                             .orElse(node);
         }
 
-        /** A node that is in no list may still live and think that it is a member: the step asks it. */
+        /** Revises a reset. An unlisted node may still run and consider itself a member, so the step is kept. */
         private StepRevision reset(NodeId node) {
             SlotSet owned = then.slotsOf(node);
             boolean isThere = now.node(node).map(ClusterNode::isUsable).orElse(true);
             return !isThere ? notNeeded() : owned.isEmpty() ? as(step) : blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
         }
 
-        /** The contact may be any member. */
+        /** Revises a meet. If the planned contact is gone, any other member will do. */
         private StepRevision meet(PlanStep.Meet meet) {
             if (isDead(meet.node())) {
                 return blocked(PlanObstacle.UNREACHABLE, meet.node());
@@ -138,7 +137,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .orElseGet(() -> blocked(PlanObstacle.MASTER_GONE, replicate.master()));
         }
 
-        /** The step before it may have found another master. */
+        /** Revises the wait for a replica, which the previous step may have attached to another master. */
         private StepRevision awaitReplica(PlanStep.AwaitReplica wait) {
             NodeId node = wait.replica();
             if (isDead(node) || isGone(node)) {
@@ -165,7 +164,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                         ? as(failover)
                         : blocked(PlanObstacle.REPLICA_GONE, successor, master);
             }
-            // one that follows another shard by now would take over what it was not meant for
+            // a replica that now follows another shard would take over the wrong slots
             boolean isSameShard = master.equals(failover.master())
                     || Successor.of(failover.master(), before, then)
                             .filter(now -> now.id().equals(master))
@@ -179,7 +178,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             return as(new PlanStep.Failover(successor, master, mode));
         }
 
-        /** All present nodes must forget it, and none may need it any more. */
+        /** Revises a forget step: all current nodes must forget the node, and it must have no slots or usable replicas. */
         private StepRevision forget(PlanStep.Forget forget) {
             NodeId node = forget.node();
             SlotSet owned = then.slotsOf(node);
@@ -195,7 +194,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                             && !other.id().equals(node))
                     .findFirst();
             if (deaf.isPresent()) {
-                // it lives, remembers the node, and would tell the others of it
+                // that node may be alive, and would gossip the forgotten node back to the others
                 return blocked(PlanObstacle.UNREACHABLE, deaf.get().id());
             }
             List<NodeId> others = then.nodes().stream()
@@ -205,7 +204,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             return others.isEmpty() ? blocked(PlanObstacle.NO_OTHER_NODE) : as(new PlanStep.Forget(node, others));
         }
 
-        /** Any living node of the shard has the data. */
+        /** Revises a save step. If its node is gone, the shard's current master saves the data. */
         private StepRevision saveData(PlanStep.SaveData save) {
             if (!isDead(save.node()) && !isGone(save.node())) {
                 return as(save);
@@ -215,7 +214,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .orElseGet(() -> blocked(PlanObstacle.HEIR_MISSING, save.master()));
         }
 
-        /** The step as it is, if all of them can answer. */
+        /** Returns the step unchanged if all the nodes are reachable; otherwise it is blocked. */
         private StepRevision living(NodeId... nodes) {
             return Stream.of(nodes)
                     .filter(node -> isDead(node) || isGone(node))
@@ -224,7 +223,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .orElseGet(() -> as(step));
         }
 
-        /** A replica is only taken care of when another node leaves; if it is dead itself, nothing is needed. */
+        /** Handles a dead or removed replica. In a node removal its step is incidental and is skipped; otherwise the step is blocked. */
         private StepRevision without(NodeId replica) {
             boolean isAside = plan.kind() == PlanKind.REMOVE_NODE;
             return isAside ? notNeeded() : blocked(PlanObstacle.UNREACHABLE, replica);
@@ -234,7 +233,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             return then.node(node).filter(one -> !one.isUsable()).isPresent();
         }
 
-        /** Forgotten by all; newcomers of the plan that no member has met are still to come. */
+        /** Whether a former member has been forgotten by all nodes. New nodes of the plan that have not joined yet do not count. */
         private boolean isGone(NodeId node) {
             return before.node(node).isPresent() && then.node(node).isEmpty();
         }

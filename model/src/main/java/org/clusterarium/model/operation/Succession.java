@@ -15,16 +15,16 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of steps that failed because a master failed over: they can go on with the node that took its place.
+ * Indicates that steps failed only because a master failed over, so they can continue with its successor.
  *
- * @param awaited a master that is dead, and that one of its replicas may still replace; empty if all that were lost have successors
+ * @param awaited a dead master that one of its replicas may still replace; empty if all lost masters have successors
  */
 public record Succession(Optional<NodeId> awaited) {
     /**
-     * Empty if anything else failed, or if no replica takes or took the place of a master.
+     * Analyses the failed steps. Empty if anything else failed, or if no replica takes or took the place of a master.
      *
      * @param steps as they were carried out, by their numbers
-     * @param views fresh ones
+     * @param views current views of the nodes
      */
     public static Optional<Succession> of(OperationState state, Map<Integer, PlanStep> steps, List<NodeView> views) {
         ClusterTopology now = RecoveryAdvisor.asTheyAnswer(views);

@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** The node that has taken the place of a master since an operation was prepared. */
+/** Finds the node that has replaced a master since an operation was prepared. */
 public final class Successor {
     private Successor() {}
 
@@ -32,8 +32,8 @@ public final class Successor {
     }
 
     /**
-     * Whether a former master lives on as the replica of one that was a master beside it: servers do so to a master whose last slot has left
-     * ({@code cluster-allow-replica-migration}). No replica has taken its place then; it has no slots any more.
+     * Whether a former master has become a replica of another shard's master. Servers do that when a master's last slot leaves
+     * ({@code cluster-allow-replica-migration}). It then has no slots and no successor.
      */
     public static boolean hasGivenAll(NodeId node, ClusterTopology before, ClusterTopology now) {
         return now.node(node)
@@ -43,12 +43,12 @@ public final class Successor {
                 .isPresent();
     }
 
-    /** Newcomers of the operation join as masters. */
+    /** Whether the node was already a master before the operation. New nodes count too, because they join as masters. */
     private static boolean wasMasterBeside(ClusterNode master, ClusterTopology before) {
         return before.node(master.id()).map(ClusterNode::isMaster).orElse(true);
     }
 
-    /** At the end of a chain of replicas, which there may be for a moment. */
+    /** Returns the master at the end of a chain of replicas. Such chains can exist briefly. */
     private static Optional<ClusterNode> masterOf(ClusterNode replica, ClusterTopology now) {
         Optional<ClusterNode> master = replica.masterId().flatMap(now::node);
         for (int i = 0;

@@ -1,14 +1,14 @@
 package org.clusterarium.model.operation;
 
 /**
- * An operation whose application ended before it did.
+ * An operation that was still running when its application ended.
  *
- * @param state as its journal tells, with steps that were under way interrupted
+ * @param state from its journal, with running steps marked as interrupted
  * @param startedMillis Unix time
- * @param recovery what the cluster shows of it now, and the ways on and back
+ * @param recovery its current state in the cluster, and how to resume it or roll it back
  */
 public record UnfinishedOperation(OperationState state, long startedMillis, Recovery recovery) {
-    /** Names it, see {@link Operation#id()}. */
+    /** The operation's id; see {@link Operation#id()}. */
     public String id() {
         return state.operation().id();
     }

@@ -10,12 +10,12 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 
 /**
- * What a look at the servers has shown after a step. A server's "OK" is no such look.
+ * The result of checking the servers' state after a step. A server's "OK" reply does not count as a check.
  *
  * @param what the check that passed, or why the result is in doubt
  */
 public record Verification(Outcome outcome, Reason what) {
-    /** From best to worst. */
+    /** The outcomes, from best to worst. */
     public enum Outcome {
         /** The servers show the change. */
         PASSED,
@@ -37,12 +37,12 @@ public record Verification(Outcome outcome, Reason what) {
         return new Verification(Outcome.FAILED, Reason.of(why, facts));
     }
 
-    /** Whether a server was away or behind, so that the same check may pass later. */
+    /** Whether a server was unreachable or lagging, so that the same check may pass later. */
     public boolean isWorthRepeating() {
         return what.what() == PlanObstacle.CHECK_UNANSWERED || what.what() == PlanObstacle.CHECK_REPLICA_BEHIND;
     }
 
-    /** Says that the check was repeated: the new result counts instead of this one. */
+    /** Returns a marker that this check was repeated, so that the new result replaces this one. */
     public Verification repeated() {
         return passed(PlanObstacle.CHECKED_AGAIN, what);
     }
@@ -60,7 +60,7 @@ public record Verification(Outcome outcome, Reason what) {
                 .findFirst();
     }
 
-    /** Each kind of check that passed, once for each reason that it gives. Its numbers are added up, and its lists are joined. */
+    /** Summarizes the passed checks, one entry per kind and nested reason. Numbers are added up, and lists are joined. */
     public static List<Reason> checks(List<Verification> all) {
         Map<Reason, Reason> sums = new LinkedHashMap<>();
         all.stream()

@@ -14,8 +14,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The way back in the cluster as it is now. A master without slots may have become the replica of the new owner of its last one: it is made a master
- * again before slots come home to it, and its replicas come back to it afterwards.
+ * Adapts a rollback plan to the current cluster. A master that lost its last slot may have become a replica of the new owner. It is made a master again before its
+ * slots return, and its replicas are reattached afterwards.
  */
 final class WayBack {
     private final Plan undo;
@@ -32,8 +32,8 @@ final class WayBack {
     private ClusterTopology then;
 
     /**
-     * @param undo the steps back, as they were planned
-     * @param toComplete moves that come first
+     * @param undo the rollback as it was planned
+     * @param toComplete half-done moves to complete first
      * @param before the cluster when the operation was prepared
      */
     WayBack(Plan undo, List<PlanStep> toComplete, ClusterTopology before, ClusterTopology now) {
@@ -67,7 +67,7 @@ final class WayBack {
         }
     }
 
-    /** Whether it removes a node that no member knows any more. */
+    /** Whether the step removes a node that no member knows any more. */
     private boolean isGone(PlanStep step) {
         return step instanceof PlanStep.Forget forget && now.node(forget.node()).isEmpty()
                 || step instanceof PlanStep.Reset reset
@@ -88,7 +88,7 @@ final class WayBack {
         add(moved);
     }
 
-    /** Whether it is a replica, or may become one when its last slots have left. */
+    /** Whether the node is a replica, or may become one when its last slots have left. */
     private boolean mayFollow(NodeId node) {
         return now.node(node)
                 .filter(one -> one.isReplica() || !one.slots().isEmpty())
@@ -106,7 +106,7 @@ final class WayBack {
                 .toList());
     }
 
-    /** Replicas of a master without slots go with it to the next one. */
+    /** Reattaches the replicas of restored masters. When a master loses its last slot, its replicas follow the new owner. */
     private void bringReplicasHome() {
         for (NodeId master : revived) {
             for (ClusterNode replica : before.replicasOf(master)) {

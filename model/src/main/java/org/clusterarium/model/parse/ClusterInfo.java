@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.BusMessageType;
 public record ClusterInfo(boolean ok, long currentEpoch, Map<BusMessageType, Long> messagesSent) {
     private static final String WHAT = "CLUSTER INFO";
 
-    /** @throws MalformedReplyException if a line has no form or {@code cluster_state} is missing or unknown */
+    /** @throws MalformedReplyException if a line is malformed or {@code cluster_state} is missing or unknown */
     public static ClusterInfo parse(String reply) {
         InfoReply info = InfoReply.parse(WHAT, reply);
         String state = info.text("cluster_state")

@@ -35,7 +35,7 @@ public final class ClusterNodesParser {
         return parse(reply, ClusterNodesParser::parseLine);
     }
 
-    /** As {@link #parseLine}. */
+    /** Parses one line, like {@link #parseLine}. */
     interface Lines {
         ClusterNode parse(String what, int number, String line);
     }
@@ -58,7 +58,7 @@ public final class ClusterNodesParser {
         return new ClusterTopology(Shape.CLUSTER, nodes);
     }
 
-    /** One line, which may be that of a reply or of nodes.conf. */
+    /** Parses one line of CLUSTER NODES or nodes.conf. */
     static ClusterNode parseLine(String what, int number, String line) {
         FieldReader field = new FieldReader(what, number);
         String[] words = line.split(line.contains("  ") ? " +" : " ");
@@ -163,8 +163,8 @@ public final class ClusterNodesParser {
     }
 
     /**
-     * Reads CLUSTER NODES for a poller. Except for two times, all nodes say the same of each other in every poll. So each such line is read once, and all
-     * answers share its slots: those of 200 nodes would take 20 MB in each poll. Any thread may call it.
+     * A caching CLUSTER NODES parser for pollers. Apart from two timestamps, lines repeat across nodes and polls. Each is parsed once, and all answers share its
+     * slots: those of 200 nodes would take 20 MB per poll. Thread-safe.
      */
     public static final class KnownNodeLines {
         /** Enough for a thousand nodes in several states. */
@@ -201,7 +201,7 @@ public final class ClusterNodesParser {
                     field.number("pong received", line.substring(pong, rest - 1)));
         }
 
-        /** The length of the line if there is none. */
+        /** Returns the index of the next word, or the length of the line if there is none. */
         private static int nextWord(String line, int from) {
             int blank = line.indexOf(' ', from);
             return blank < 0 ? line.length() : blank + 1;

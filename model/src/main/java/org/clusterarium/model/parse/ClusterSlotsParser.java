@@ -17,8 +17,8 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Reads CLUSTER SLOTS, which even users may ask who are denied CLUSTER NODES: owners and their replicas with their ids, without states and
- * epochs. Nodes without slots are not in it.
+ * Parses CLUSTER SLOTS, the fallback for users who are denied CLUSTER NODES. It lists owners and their replicas with their ids, without states and epochs. Nodes
+ * without slots are not in it.
  */
 public final class ClusterSlotsParser {
     private static final FieldReader FIELD = new FieldReader("CLUSTER SLOTS", 0);
@@ -33,7 +33,7 @@ public final class ClusterSlotsParser {
     /**
      * Reads a reply.
      *
-     * @param asked whose host stands for one that the reply leaves out
+     * @param asked the queried node; its host is used where the reply omits one
      * @throws MalformedReplyException naming the reason
      */
     public static ClusterTopology parse(NodeReply reply, NodeAddress asked) {
@@ -70,7 +70,7 @@ public final class ClusterSlotsParser {
         return id;
     }
 
-    /** A node that is to be named by its host and has no name is {@code ?}; what it has stands behind its id. */
+    /** Returns a node's host. If the endpoint is empty or {@code ?} (no hostname), it uses the IP address from the metadata, or else the queried host. */
     private static String host(String told, List<NodeReply> parts, NodeAddress asked) {
         if (!told.isEmpty() && !told.equals("?")) {
             return AnnouncedHost.of(told);

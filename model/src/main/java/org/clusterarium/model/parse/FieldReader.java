@@ -99,13 +99,13 @@ public record FieldReader(String what, int line) {
         throw malformed(name + " is not a number");
     }
 
-    /** Empty for a field that is missing or no text. */
+    /** Returns a text field; empty if it is missing or not a text. */
     static String text(Map<String, NodeReply> fields, String name) {
         NodeReply reply = fields.get(name);
         return reply == null ? "" : reply.name().orElse("");
     }
 
-    /** A server's answer, or a file, does not have the form it must have. The message names what was read, the line and the reason. */
+    /** Thrown if a server's reply or a file is malformed. The message names what was read, the line and the reason. */
     public static final class MalformedReplyException extends RuntimeException {
         private static final long serialVersionUID = 1L;
         private static final int QUOTED_CHARACTERS = 120;

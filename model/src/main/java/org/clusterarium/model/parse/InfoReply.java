@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeAddress;
 public record InfoReply(Map<String, String> fields) {
     private static final Pattern DATABASE = Pattern.compile("db[0-9]{1,9}");
 
-    /** Against nonsense: no server has so many. */
+    /** A guard against malformed replies: no server has this many databases. */
     private static final int DATABASES_LOOKED_AT = 100_000;
 
     public InfoReply {

@@ -3,8 +3,8 @@ package org.clusterarium.model.parse;
 import org.clusterarium.model.parse.ReportedVersion.Product;
 
 /**
- * Faults of servers for which we take another way, each with the versions in which it was seen. No version is known to be free of them again, so
- * later ones count as well. Used where the way is chosen. What servers tell themselves does not belong here.
+ * Server bugs that this program works around, each with the first affected version. No fixed version is known, so all later ones count as affected. Checked wherever
+ * a workaround is chosen. Limits that servers report themselves do not belong here.
  */
 public enum KnownDefect {
     /**
@@ -14,15 +14,13 @@ public enum KnownDefect {
      */
     DATABASES_MIXED(Product.VALKEY, 9, 0),
     /**
-     * CLUSTER MIGRATION puts the function libraries of the source in the place of newer ones of the target.
-     * Workaround: keys are moved by SETSLOT and MIGRATE if libraries of the same name differ.
-     * Source: seen on Redis 8.6.3: findings/slot-migration-brings-old-functions-back.sh.
+     * CLUSTER MIGRATION replaces newer function libraries of the target with those of the source. Workaround: keys are moved by SETSLOT and MIGRATE if libraries of
+     * the same name differ. Source: seen on Redis 8.6.3: findings/slot-migration-brings-old-functions-back.sh.
      */
     FUNCTIONS_REPLACED(Product.REDIS, 8, 4),
     /**
-     * The target of a CLUSTER MIGRATION that failed begins it again each second without end, even if it was cancelled at the source.
-     * Workaround: our migrations are cancelled at the target after ten attempts; cluster check names those of others.
-     * Source: documentation of CLUSTER MIGRATION; seen on Redis 8.6.3.
+     * The target of a CLUSTER MIGRATION that failed retries it every second, endlessly, even if it was cancelled at the source. Workaround: our migrations are
+     * cancelled at the target after ten attempts; cluster check names those of others. Source: documentation of CLUSTER MIGRATION; seen on Redis 8.6.3.
      */
     IMPORT_REPEATED(Product.REDIS, 8, 4),
     /**
@@ -38,15 +36,13 @@ public enum KnownDefect {
      */
     MSETEX_LOST(Product.REDIS, 8, 4),
     /**
-     * When the server reads its append-only file, moves of slots that have gone to several owners since count as errors in unexpected_error_replies.
-     * Workaround: errors of a replica are told only where its master has another version.
-     * Source: seen on Valkey 9.1.2.
+     * When the server reads its append-only file, moves of slots that have gone to several owners since count as errors in unexpected_error_replies. Workaround:
+     * errors of a replica are reported only if its master has another version. Source: seen on Valkey 9.1.2.
      */
     OWN_FILE_COUNTED(Product.VALKEY, 9, 0),
     /**
-     * CLUSTER RESET of a node with keys is written to its append-only file, and carried out again at the next start.
-     * Workaround: the file is written anew after a reset, and before a node joins.
-     * Source: seen on Valkey 9.1.2, whose log tells it.
+     * CLUSTER RESET of a node with keys is written to its append-only file, and carried out again at the next start. Workaround: the file is rewritten after a
+     * reset, and before a node joins. Source: seen on Valkey 9.1.2, whose log shows it.
      */
     RESET_REPEATED(Product.VALKEY, 9, 0),
     /**
@@ -56,15 +52,15 @@ public enum KnownDefect {
      */
     SETSLOT_WAITS(Product.VALKEY, 8, 0),
     /**
-     * CLUSTER MIGRATESLOTS makes a target that evicts keys give up all of its own for a slot that does not fit, and then fails.
-     * Workaround: keys are moved by SETSLOT and MIGRATE if the target evicts keys and could not hold all data of the source as well.
-     * Source: seen on Valkey 9.1.2: findings/slot-that-does-not-fit-empties-its-target.sh.
+     * CLUSTER MIGRATESLOTS makes a target that evicts keys evict all of its own keys for a slot that does not fit, and then fails. Workaround: keys are moved by
+     * SETSLOT and MIGRATE if the target evicts keys and could not hold all data of the source as well. Source: seen on Valkey 9.1.2:
+     * findings/slot-that-does-not-fit-empties-its-target.sh.
      */
     TARGET_EMPTIED(Product.VALKEY, 9, 0),
     /**
-     * If a transaction has a script in it, CLUSTER MIGRATESLOTS brings what the script did, and not the writes after it.
-     * Workaround: keys are moved by SETSLOT and MIGRATE if the source or the target has run both scripts and transactions.
-     * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-tears-transactions-apart.sh.
+     * If a transaction has a script in it, CLUSTER MIGRATESLOTS transfers the script's writes, but not the writes after it. Workaround: keys are moved by SETSLOT
+     * and MIGRATE if the source or the target has run both scripts and transactions. Source: seen on Valkey 9.1.2:
+     * findings/atomic-slot-migration-tears-transactions-apart.sh.
      */
     TRANSACTIONS_TORN(Product.VALKEY, 9, 0);
 
@@ -78,7 +74,7 @@ public enum KnownDefect {
         this.minor = minor;
     }
 
-    /** Whether the server has it. */
+    /** Whether the server's version has this defect. */
     public boolean affects(ReportedVersion server) {
         return server.product() == product && server.isAtLeast(major, minor);
     }

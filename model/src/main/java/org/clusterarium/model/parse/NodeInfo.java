@@ -10,14 +10,13 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What one node says of itself in INFO, in our units; built from the sections server, memory, stats, replication and keyspace. Figures
- * that the server does not report are 0.
+ * A node's parsed INFO reply; built from the sections server, memory, stats, replication and keyspace. Figures that the server does not report are 0.
  *
  * @param version product and number, e.g. {@code redis 7.0.15} or {@code valkey 8.0.1}; empty if unknown
  * @param keys keys of all databases
  * @param maxMemoryBytes {@code maxmemory}, 0 for no limit
  * @param commandsProcessed since the start of the process
- * @param keysRead since the start of the process; clients can do nothing else on a replica, and what its master sends is not among them
+ * @param keysRead key lookups since the start of the process; on a replica this measures client load, without replicated writes
  * @param opsPerSecond as sampled by the server itself
  * @param replicationOffset bytes produced (master) or processed (replica)
  * @param masterAddress a replica's master, with host and port as configured and an unknown bus port; host empty for a master
@@ -27,8 +26,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param refusedWrites how many commands of its master a replica answered with an error; 0 for a master
  * @param obstacles why it may refuse writes of clients
  * @param goodReplicas replicas that count for {@code min-replicas-to-write}; -1 if none are wanted
- * @param histories ids of the data that it has, or had until its master was replaced ({@code master_replid}, {@code master_replid2})
- * @param copies of all data, from its master or to its replicas
+ * @param histories its current replication id, and the one before the last failover ({@code master_replid}, {@code master_replid2})
+ * @param copies statistics of full syncs, from its master or to its replicas
  * @param clients connected now, without replicas and links of the cluster bus
  */
 public record NodeInfo(
@@ -130,7 +129,7 @@ public record NodeInfo(
                 return Set.of(WriteObstacle.UNTOLD);
             }
             Set<WriteObstacle> all = EnumSet.noneOf(WriteObstacle.class);
-            // a replica that copies its master's data says so too, and is told by that
+            // a replica in a full sync also reports loading; that is reported as a sync instead
             if (is(info, "loading", "1") && !is(info, "master_sync_in_progress", "1")) {
                 all.add(WriteObstacle.LOADING);
             }
@@ -146,7 +145,7 @@ public record NodeInfo(
                 // any rewrite waits for a BGSAVE, but only before the first one is the size 0
                 all.add(WriteObstacle.AOF_MISSING);
             }
-            // only there if some are wanted
+            // the field exists only if min-replicas-to-write is set
             if (info.number("min_slaves_good_slaves").orElse(Long.MAX_VALUE)
                     < info.number(WANTED_REPLICAS).orElse(1)) {
                 all.add(WriteObstacle.REPLICAS);
@@ -176,7 +175,7 @@ public record NodeInfo(
             return most > 0 && counted > most && !canEvict;
         }
 
-        /** Links of the cluster bus count too. */
+        /** Whether {@code maxclients} is nearly used up. Replicas and cluster bus links count too. */
         private static boolean hasFewConnections(InfoReply info) {
             long most = info.number("maxclients").orElse(0);
             long taken = info.number("connected_clients").orElse(0)
@@ -191,11 +190,11 @@ public record NodeInfo(
     }
 
     /**
-     * How a server fares with full synchronisations, by which a replica copies all data of its master.
+     * A server's statistics on full syncs and its replication stream.
      *
-     * @param started by this master since its start ({@code sync_full})
-     * @param overflows connections that the server closed since then, because their output buffer was full
-     *     ({@code client_output_buffer_limit_disconnections}, since 7.0)
+     * @param started full syncs served by this master since its start ({@code sync_full})
+     * @param overflows connections that the server closed since then, because their output buffer was full ({@code client_output_buffer_limit_disconnections}, since
+     *     7.0)
      * @param receivedBytes of the copy that this replica is receiving or loading
      * @param linkDownSeconds for how long this replica has had no link to its master; 0 while it has one, or never had
      * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Product and number of a server's version. What a server can do is better asked than concluded from this. */
+/** The product and version number of a server. Prefer querying a server's capabilities to inferring them from this. */
 public record ReportedVersion(Product product, int major, int minor, int patch) {
     /** The product that a server reports. */
     public enum Product {
@@ -20,14 +20,14 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     private static final Pattern NUMBER =
             Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(?:\\.([0-9]{1,4}))?(?:[^0-9].*)?");
 
-    /** From the section server of INFO; empty if it does not tell. Valkey and our own node name a redis_version too, that of Redis which they resemble. */
+    /** Reads the version from the server section of INFO; empty if it is missing. Valkey and our own node also report a redis_version, for compatibility. */
     public static Optional<ReportedVersion> of(InfoReply info) {
         return of(Product.CLUSTERARIUM, info.text("clusterarium_version"))
                 .or(() -> of(Product.VALKEY, info.text("valkey_version")))
                 .or(() -> of(Product.REDIS, info.text("redis_version")));
     }
 
-    /** Product and number as people write them, such as {@code Redis 7.0.15}; the text itself if it is none. */
+    /** Formats a version for display, such as {@code Redis 7.0.15}; returns the text unchanged if it is not a version. */
     public static String words(String version) {
         return named(version).map(ReportedVersion::toString).orElse(version);
     }
@@ -38,7 +38,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         return number.equals(wanted) || number.startsWith(wanted + ".");
     }
 
-    /** From product and number, such as {@code valkey 9.1.2}; empty if it is none. */
+    /** Parses product and number, such as {@code valkey 9.1.2}; empty if the text is not a version. */
     public static Optional<ReportedVersion> named(String text) {
         return Stream.of(Product.values())
                 .filter(product -> text.startsWith(product.name().toLowerCase(Locale.ROOT) + " "))
@@ -57,7 +57,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         return found.group(group) == null ? 0 : Integer.parseInt(found.group(group));
     }
 
-    /** Whether this is the number or a later one; the product is not looked at. */
+    /** Whether this version is the given one or later. The product is ignored. */
     public boolean isAtLeast(int otherMajor, int otherMinor) {
         return major > otherMajor || major == otherMajor && minor >= otherMinor;
     }
@@ -70,14 +70,15 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     }
 
     /**
-     * Which versions of the RDB format a server writes and reads. These decide which server can replicate which, and which takes keys of which by
-     * MIGRATE and RESTORE: both are sent in this format, and a server refuses versions that it does not know.
+     * Which versions of the RDB format a server writes and reads. These decide which server can replicate which, and which accepts keys from which by MIGRATE and
+     * RESTORE: both are sent in this format, and a server refuses versions that it does not know.
      *
-     * <p>Seen on redis 7.0.15, Redis 8.0.6 and 8.6.3, Valkey 8.1.1 and 9.1.2, each with each; the other numbers are those of {@code RDB_VERSION} in {@code rdb.h}.
+     * <p>Tested on redis 7.0.15, Redis 8.0.6 and 8.6.3, Valkey 8.1.1 and 9.1.2, in all combinations; the other numbers are those of {@code RDB_VERSION} in
+     * {@code rdb.h}.
      *
      * @param written of files and of DUMP payloads
-     * @param sent the oldest in which a master sends its data to a replica that does not know {@code written}
-     * @param read the newest in common numbering that it takes; versions from 80 on are Valkey's own, and Valkey alone knows them
+     * @param sent the oldest version in which a master sends its data to a replica that does not know {@code written}
+     * @param read the newest version in the common numbering that it accepts; versions from 80 on are Valkey's own, and Valkey alone knows them
      */
     public record RdbVersions(int written, int sent, int read) {
         /** The newest version that both Redis and Valkey read. */
@@ -97,8 +98,8 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         /**
-         * What is proven of a server by its version alone. A later release than those in the table still reads what the last one of its product reads. Any other
-         * server is only known to read what every server since Redis 5 reads.
+         * Returns the RDB versions that a server is guaranteed to support, judged by its version alone. A later release than those in the table still reads what the
+         * last one of its product reads. Any other server is only known to read what every server since Redis 5 reads.
          *
          * @param version such as {@code redis 7.0.15}; can be empty
          */
@@ -149,7 +150,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
                     && written.filter(known -> known.written <= SHARED).isPresent();
         }
 
-        /** The opposite of {@link #proves}, for texts such as {@code redis 7.0.15}; false if one of the servers has not told its version. */
+        /** The opposite of {@link #proves}, for texts such as {@code redis 7.0.15}; false if one of the servers has not reported its version. */
         public static boolean excludes(String reader, String writer, BiPredicate<RdbVersions, RdbVersions> reads) {
             return named(reader)
                     .flatMap(own -> named(writer).filter(other -> !proves(own, other, reads)))
@@ -197,17 +198,17 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         /**
-         * Whether a replica can copy all data of a master, now and later; true if one of them has not told its version. A replica that reads only
-         * {@code sent} follows until a key needs the newer format, such as a hash with fields that expire. Then it misses keys, although its link stays up.
+         * Whether a replica can copy all data of a master, now and later; true if one of them has not reported its version. A replica that reads only {@code sent}
+         * follows until a key needs the newer format, such as a hash with fields that expire. Then it misses keys, although its link stays up.
          *
          * @param replica its product and number, such as {@code redis 7.0.15}
-         * @param master the same
+         * @param master its product and number
          */
         public static boolean canCopy(String replica, String master) {
             return !excludes(replica, master, (read, sent) -> read.reads(sent.written));
         }
 
-        /** Whether this server takes a value in that version of the format. */
+        /** Whether this server accepts a value in that version of the format. */
         public boolean reads(int version) {
             return version <= read || version >= FIRST_OF_VALKEY && version <= written;
         }

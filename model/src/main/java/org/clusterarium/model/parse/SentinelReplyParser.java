@@ -24,7 +24,7 @@ public final class SentinelReplyParser {
     private SentinelReplyParser() {}
 
     /**
-     * What SENTINEL MASTERS tells: the masters by their names, each as its fields.
+     * Parses SENTINEL MASTERS into the fields of each master, by name.
      *
      * @throws MalformedReplyException naming the reason
      */
@@ -37,7 +37,7 @@ public final class SentinelReplyParser {
     }
 
     /**
-     * A master with what SENTINEL REPLICAS and SENTINEL SENTINELS tell of it.
+     * Builds a master's report from its fields and the replies to SENTINEL REPLICAS and SENTINEL SENTINELS.
      *
      * @param fields of {@link #masters}
      * @throws MalformedReplyException naming the reason
@@ -60,7 +60,7 @@ public final class SentinelReplyParser {
     }
 
     /**
-     * What SENTINEL REPLICAS tells.
+     * Parses SENTINEL REPLICAS.
      *
      * @throws MalformedReplyException naming the reason
      */
@@ -68,7 +68,7 @@ public final class SentinelReplyParser {
         return instances(reply).stream().map(SentinelReplyParser::replica).toList();
     }
 
-    /** What SENTINEL GET-MASTER-ADDR-BY-NAME tells; empty if the name is unknown. */
+    /** Parses SENTINEL GET-MASTER-ADDR-BY-NAME; empty if the name is unknown. */
     public static Optional<NodeAddress> address(NodeReply reply) {
         List<String> pair =
                 reply.items().stream().flatMap(item -> item.text().stream()).toList();
@@ -103,7 +103,7 @@ public final class SentinelReplyParser {
                 fields.getOrDefault("role-reported", "").equals("master"));
     }
 
-    /** 0 is written until there was an answer; how long it has been waited for shows when the role was first assumed. */
+    /** Returns the age of the last INFO reply. Before the first one, {@code info-refresh} is 0, so {@code role-reported-time} gives the waiting time. */
     private static long infoAge(Map<String, String> fields) {
         long age = number(fields, "info-refresh");
         return age == 0 && fields.getOrDefault("runid", "").isEmpty() ? number(fields, "role-reported-time") : age;

@@ -25,7 +25,7 @@ public record ShardReply(SlotSet slots, List<Member> members) {
         members = List.copyOf(members);
     }
 
-    /** The topology as CLUSTER NODES would tell it, without epochs and open slots. */
+    /** Converts the shards to a topology like that of CLUSTER NODES, without epochs and open slots. */
     public static ClusterTopology topology(List<ShardReply> shards) {
         List<ClusterNode> nodes = new ArrayList<>();
         for (ShardReply shard : shards) {

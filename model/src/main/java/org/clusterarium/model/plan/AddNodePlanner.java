@@ -18,7 +18,7 @@ public final class AddNodePlanner {
     private AddNodePlanner() {}
 
     /**
-     * As a master, which gets slots at once if a rebalance is wanted.
+     * Plans adding the node as a master, which gets slots at once if a rebalance is wanted.
      *
      * @throws RefusedException if the node is a member already, or for the reasons of {@link RebalancePlanner}
      */
@@ -35,10 +35,10 @@ public final class AddNodePlanner {
     }
 
     /**
-     * As a replica.
+     * Plans adding the node as a replica.
      *
-     * @param master empty for the one that needs it most
-     * @throws RefusedException if the node is a member already, or the master is none
+     * @param master empty for the master that needs a replica most
+     * @throws RefusedException if the node is a member already, or the given master is not a usable master
      */
     public static Plan asReplica(ClusterPicture picture, EmptyNode newcomer, Optional<NodeId> master) {
         PlanBuilder plan = joining(picture, newcomer);
@@ -53,7 +53,8 @@ public final class AddNodePlanner {
     }
 
     /**
-     * A server that lost its {@code nodes.conf} comes back as a replica: it holds copies of keys of this cluster, claims their slots, and is emptied first.
+     * A server that lost its {@code nodes.conf} rejoins as a replica with this plan. It holds copies of keys of this cluster, claims their slots, and is emptied
+     * first.
      *
      * @param all whether it is emptied although the cluster lacks some of its keys
      * @throws RefusedException as {@link #asReplica}
@@ -69,8 +70,8 @@ public final class AddNodePlanner {
     }
 
     /**
-     * Plans that several returning servers become replicas again, before a repair. All are emptied first: while others wait for agreement, they would let a
-     * server join with its keys.
+     * Plans that several returning servers become replicas again, before a repair. All are emptied first, because waiting for agreement could otherwise let one join
+     * with its keys.
      */
     public static Plan asReplicasAgain(ClusterPicture picture, List<EmptyNode> returning, Plan repair) {
         Plan all = repair;
@@ -102,7 +103,7 @@ public final class AddNodePlanner {
                 .filter(master -> master.has(NodeFlag.FAIL) && !master.slots().isEmpty())
                 .findFirst()
                 .ifPresent(dead -> {
-                    // a newcomer learns from an owner itself which slots it has
+                    // a new node learns an owner's slots only from that owner
                     throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, dead.id());
                 });
         int members = picture.withNewcomer(newcomer).topology().nodes().size();

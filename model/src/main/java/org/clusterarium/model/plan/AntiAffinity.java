@@ -8,9 +8,9 @@ import java.util.SplittableRandom;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 
 /**
- * Swaps replicas between masters until as few as possible share a host with their master or with a sibling. The score is that of
- * redis-cli ({@code redis-cli.c}, clusterManagerGetAntiAffinityScore); the search is as well (swap two, keep unless worse), but seeded, and it
- * returns the best placement it has seen, never a worse one than it was given.
+ * Swaps replicas between masters until as few as possible share a host with their master or with a sibling. The score is that of redis-cli ({@code redis-cli.c},
+ * clusterManagerGetAntiAffinityScore); so is the search (swap two, keep unless worse). Unlike there, it is seeded and returns the best placement seen, never one
+ * worse than the input.
  */
 final class AntiAffinity {
     /** Cost of a replica on the host of its master. */
@@ -88,7 +88,7 @@ final class AntiAffinity {
         return from;
     }
 
-    /** Some swaps for better or worse, to leave a local optimum; returns by how much the score changed. */
+    /** Makes some random swaps to escape a local optimum; returns the change of the score. */
     private long kick(SplittableRandom random) {
         long before = score();
         for (int i = 0; i < SWAPS_OF_A_KICK; i++) {

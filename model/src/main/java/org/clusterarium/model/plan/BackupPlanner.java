@@ -39,9 +39,9 @@ public final class BackupPlanner {
     }
 
     /**
-     * The replica that can be read instead of a master.
+     * Returns a replica that can be read instead of a master.
      *
-     * @param least replication offset that it must have reached
+     * @param least minimum replication offset of the replica
      */
     public static Optional<ClusterNode> replicaOf(ClusterPicture picture, ClusterNode master, long least) {
         return FailoverPlanner.best(

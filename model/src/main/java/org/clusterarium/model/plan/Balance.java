@@ -10,17 +10,17 @@ import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Why a rebalance moves slots: what each master carries before and after, and a reason for each move. It is kept with the plan, because
- * traffic is different a minute later.
+ * The explanation of a rebalance: each master's load before and after, and a reason for each move. It is kept with the plan, because traffic is different a minute
+ * later.
  *
  * @param measure by which masters were compared
  * @param masters that took part
  */
 public record Balance(Measure measure, List<Load> masters, List<MoveReason> reasons) {
     /**
-     * What a master carries, in the unit of the measure.
+     * A master's load before and after, in the unit of the measure.
      *
-     * @param share what it should carry by its weight
+     * @param share its target load according to its weight
      */
     public record Load(NodeId node, long before, long after, long share) {}
 
@@ -29,7 +29,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
         reasons = List.copyOf(reasons);
     }
 
-    /** What a master carries; empty if it took no part. */
+    /** Returns a master's load; empty if it took no part. */
     public Optional<Load> load(NodeId node) {
         return masters.stream().filter(load -> load.node().equals(node)).findFirst();
     }
@@ -42,7 +42,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
                 .findFirst();
     }
 
-    /** A load of a master in percent of that of all, 0 … 100. */
+    /** Converts a load to a percentage of the total load, 0 … 100. */
     public int percent(long load) {
         long total = masters.stream().mapToLong(Load::before).sum();
         return total == 0 ? 0 : (int) Math.round(100.0 * load / total);
@@ -51,11 +51,11 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
     /**
      * Why a rebalance moves slots from one master to another.
      *
-     * @param slot the heaviest slot that decided about it; where there is none, 0
-     * @param percent what this slot holds or handles of the load of the source, 0 … 100
+     * @param slot the hot slot that caused the move; 0 if there is none
+     * @param percent this slot's share of the source's load, 0 … 100
      */
     public record MoveReason(NodeId source, NodeId target, Cause cause, int slot, int percent) {
-        /** What decided about a move. */
+        /** The cause of a move. */
         public enum Cause {
             /** The source has the weight 0 and gives everything away. */
             DRAINED,
@@ -67,10 +67,10 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
             ABOVE_SHARE
         }
 
-        /** From this part of a master's load on, a slot that moves is named, in percent. */
+        /** A moving slot is named as the cause if it has at least this percentage of its master's load. */
         private static final int HOT_PERCENT = 10;
 
-        /** From this part on, a slot that stays is. */
+        /** A staying slot is named as the cause if it has at least this percentage of its master's load. */
         private static final int MAX_PERCENT = 50;
 
         /**
@@ -100,7 +100,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
             return new MoveReason(move.source(), move.target(), cause, slot, percent);
         }
 
-        /** A master with few slots has none that stands out only because there are few. */
+        /** Whether a slot has the given percentage of the load and at least twice the average slot's load. The latter matters for masters with few slots. */
         private static boolean isHot(long weight, long carried, SlotSet owned, int leastPercent) {
             return percent(weight, carried) >= leastPercent && weight * owned.size() >= 2 * carried;
         }

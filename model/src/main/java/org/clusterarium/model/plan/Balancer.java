@@ -10,12 +10,11 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Gives away what some masters have too much to those that have too little, until each has its share: no slot moves twice, and no more load
- * moves than the surplus of those that give (rounded to whole slots). Ranges stay together where they can; where slots weigh differently
- * and ranges are too coarse, single slots follow.
+ * Moves load from masters above their share to masters below it. No slot moves twice, and no more load moves than the sources' surplus (rounded to whole slots).
+ * Ranges stay together where they can; where slots weigh differently and ranges are too coarse, single slots follow.
  */
 final class Balancer {
-    /** Steps with single slots: far more than a cluster needs, so that the search ends in any case. */
+    /** Maximum single-slot moves. Far more than a cluster needs; it only ensures that the search ends. */
     private static final int MAX_REFINEMENTS = 4_096;
 
     private final List<NodeId> nodes;
@@ -84,7 +83,7 @@ final class Balancer {
         }
     }
 
-    /** The target that was served last while it lacks something, else one beside whose slots those of the source lie, else the neediest. */
+    /** Picks a target: the previous one while it is below its share, else one with slots adjacent to the source's, else the one with the largest deficit. */
     private int bestTarget(int source, boolean[] tried, int last) {
         if (last >= 0 && !tried[last] && surplus[last] < 0) {
             return last;
@@ -113,7 +112,7 @@ final class Balancer {
         return false;
     }
 
-    /** What was too heavy or weighs nothing must go as well: range by range to the neediest. */
+    /** Moves a draining node's remaining slots, which were too heavy or have no load, range by range to the node with the largest deficit. */
     private void drain(int source) {
         for (SlotRange range : slots.get(source).ranges()) {
             int first = range.first();

@@ -12,8 +12,8 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Masters that hang up on a replica in the middle of each copy, because what clients write meanwhile does not fit into its output buffer: they get a larger
- * {@code client-output-buffer-limit}.
+ * Plans a larger {@code client-output-buffer-limit} for masters whose full syncs keep failing. Writes during the sync overflow the replica's output buffer, and the
+ * master disconnects it.
  */
 final class BufferRepair {
     /** The default of servers for replicas: 256 MB. */
@@ -38,7 +38,7 @@ final class BufferRepair {
         return left;
     }
 
-    /** The replica has the same trouble with its own replicas when it has taken over. */
+    /** Raises the limit on the master and on the replica, which would have the same problem after a failover. */
     private void repair(ReplicationFinding.CopyRepeats finding, ClusterObservation observation) {
         long data = observation.factsOf(finding.master()).usedMemoryBytes();
         for (NodeId node : new TreeSet<>(List.of(finding.master(), finding.replica()))) {
@@ -52,7 +52,7 @@ final class BufferRepair {
         }
     }
 
-    /** Room for as much as the master holds, which clients hardly write during one copy, and for twice as much as was too little. */
+    /** Sets the limit to the master's data size, which clients rarely write during one sync. It is at least the default and twice the old limit. */
     private static PlanStep raised(NodeId node, ReplicaBuffer buffer, long data) {
         long room = Math.max(Math.max(DEFAULT_BYTES, data), 2 * buffer.bytes());
         return new PlanStep.Configure(

@@ -18,10 +18,10 @@ import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What planners plan from: one agreed topology (see {@link org.clusterarium.model.check.MergedView}) and what is known beside it.
+ * The input of planners: one agreed topology (see {@link org.clusterarium.model.check.MergedView}) with additional facts.
  *
- * @param hosts what dies together, by node; a node that is absent stands for the host of its announced address
- * @param facts by node; absent for nodes that could not be asked
+ * @param hosts the failure domain of each node; an absent node belongs to the host of its announced address
+ * @param facts by node; absent for nodes that could not be queried
  * @param watching the Sentinels, outside a cluster
  */
 public record ClusterPicture(
@@ -35,7 +35,7 @@ public record ClusterPicture(
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
-    /** Without Sentinels. */
+    /** Creates a picture without Sentinels. */
     public ClusterPicture(
             ClusterTopology topology, Map<NodeId, String> hosts, Map<NodeId, ServerState> facts, SlotFigures figures) {
         this(topology, hosts, facts, figures, Watching.NONE);
@@ -71,12 +71,12 @@ public record ClusterPicture(
         return new ClusterPicture(Projection.joined(topology, planned), more, facts, figures, watching);
     }
 
-    /** What dies together with the node. */
+    /** Returns the node's host, which is its failure domain. */
     public String hostOf(ClusterNode node) {
         return hosts.getOrDefault(node.id(), node.address().host());
     }
 
-    /** Whether the Sentinel or server at this address dies together with the host. */
+    /** Whether the Sentinel or server at this address runs on the host. */
     public boolean isOn(NodeAddress address, String host) {
         String known = hosts.get(AddressId.of(address));
         if (known != null) {
@@ -88,7 +88,7 @@ public record ClusterPicture(
                                 && hostOf(node).equals(host));
     }
 
-    /** Whether other nodes hold it for dead, or Sentinels do and it does not answer. The replicas of a master that hangs still say that their link is up. */
+    /** Whether peers consider the node failed, or Sentinels do and it does not answer. The replicas of a hanging master still report their link as up. */
     public boolean isDown(ClusterNode node) {
         return !node.isUsable()
                 || !facts.containsKey(node.id())
@@ -119,9 +119,9 @@ public record ClusterPicture(
     }
 
     /**
-     * Outside a cluster a replica is told the address of its master, which must mean the same where it runs.
+     * Checks that a replica outside a cluster could reach its master at the master's known address.
      *
-     * @throws RefusedException if the master is known only by an address of its own machine, and the replica is on another
+     * @throws RefusedException if the master is known only by a loopback address, and the replica is on another machine
      */
     void requireWay(NodeAddress replica, NodeId master) {
         NodeAddress known = member(master).address();
@@ -171,7 +171,7 @@ public record ClusterPicture(
     }
 
     /**
-     * Moving slots while others are under way would mix two operations; redis-cli refuses as well.
+     * Refuses while slots are open. Moving further slots then would mix two operations; redis-cli refuses as well.
      *
      * @throws RefusedException naming the first open slot
      */
@@ -195,14 +195,14 @@ public record ClusterPicture(
     public record Watching(SentinelReports reports, Map<NodeId, Integer> priorities) {
         public static final Watching NONE = new Watching(SentinelReports.EMPTY, Map.of());
 
-        /** Unless it is configured otherwise. */
+        /** The servers' default {@code replica-priority}. */
         private static final int DEFAULT_PRIORITY = 100;
 
         public Watching {
             priorities = Collections.unmodifiableMap(new TreeMap<>(priorities));
         }
 
-        /** What the Sentinels say themselves, also of priorities. */
+        /** Creates it from Sentinel reports alone, including the replica priorities that they report. */
         public static Watching by(SentinelReports reports) {
             Map<NodeId, Integer> priorities = new TreeMap<>();
             reports.masterNames().stream()
@@ -219,8 +219,7 @@ public record ClusterPicture(
     }
 
     /**
-     * What is known about the contents of the slots; a figure that was not taken is absent. A look at the slots that move tells nothing of the others: they
-     * count 0.
+     * Measurements per slot; those that were not taken are empty. If only the moving slots were measured, the others count as 0.
      *
      * @param keys number of keys per slot, of all databases
      * @param bytes memory per slot in bytes, counted or estimated
@@ -248,7 +247,7 @@ public record ClusterPicture(
         KEYS,
         /** Memory of the keys, in bytes. */
         BYTES,
-        /** What travels now, never what a server has summed up since its start: the busiest slots of last month may rest. */
+        /** Current traffic, never a total since the server started: last month's busiest slots may be idle now. */
         TRAFFIC
     }
 }

@@ -17,14 +17,14 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A close look at a cluster, taken once.
+ * A one-time, detailed inspection of all nodes of a cluster.
  *
  * @param timeMicros when it was complete, by the clock of the deployment
- * @param observation what every node that answered says; for checks
- * @param picture the same merged, with figures; for planners and previews
+ * @param observation the reports of all nodes that answered; for checks
+ * @param picture the merged reports with measurements; for planners and previews
  * @param holdings which nodes hold keys of slots that are open, disputed or without an owner; for repairs
- * @param troubles of nodes that did not answer, or not all
- * @param stored what the files of this program knew about the deployment at that time
+ * @param troubles of nodes that answered only in part or not at all
+ * @param stored what this program had saved about the deployment at that time
  */
 public record ClusterSurvey(
         long timeMicros,
@@ -47,7 +47,7 @@ public record ClusterSurvey(
         this(timeMicros, observation, picture, holdings, troubles, StoredFacts.NONE);
     }
 
-    /** Returns a copy with what the files of this program know. */
+    /** Returns a copy with the facts from this program's files. */
     public ClusterSurvey with(StoredFacts facts) {
         return new ClusterSurvey(timeMicros, observation, picture, holdings, troubles, facts);
     }
@@ -80,7 +80,7 @@ public record ClusterSurvey(
         }
 
         /**
-         * Makes holdings of which some nodes did not tell all.
+         * Creates holdings for which some nodes did not report all key counts.
          *
          * @param silent masters that may hold unknown keys
          */
@@ -89,7 +89,7 @@ public record ClusterSurvey(
             keys.forEach((slot, byNode) -> this.keys.put(slot, new TreeMap<>(byNode)));
         }
 
-        /** One of the masters that answered, but did not tell how many keys they hold; empty if all told. */
+        /** Returns one of the masters that answered but did not report their key counts; empty if there is none. */
         public Optional<NodeId> silent() {
             return silent.stream().findFirst();
         }
@@ -102,7 +102,7 @@ public record ClusterSurvey(
                     .toList());
         }
 
-        /** 0 for what was not counted. */
+        /** Returns the number of keys that the node holds in the slot; 0 if they were not counted. */
         public long keys(int slot, NodeId node) {
             return keys.getOrDefault(slot, Map.of()).getOrDefault(node, 0L);
         }
@@ -124,7 +124,7 @@ public record ClusterSurvey(
         }
     }
 
-    /** Follows a close look while it is taken. Safe to call from any thread. */
+    /** Receives the progress of a survey, and can cancel it. Safe to call from any thread. */
     public interface SurveyProgress {
         /** Reports nothing, for a survey that no user waits for. */
         SurveyProgress NONE = new SurveyProgress() {
@@ -138,11 +138,11 @@ public record ClusterSurvey(
         };
 
         /**
-         * How far a look is.
+         * The progress of a survey.
          *
-         * @param nodesDone nodes that have told everything
-         * @param nodes all that are asked; 0 while they are still being found
-         * @param questions asked so far
+         * @param nodesDone nodes that have answered all queries
+         * @param nodes all that are queried; 0 while they are still being discovered
+         * @param questions queries sent so far
          */
         record Counts(int nodesDone, int nodes, long questions) {
             public static final Counts NONE = new Counts(0, 0, 0);

@@ -18,7 +18,7 @@ public final class ConfigurationPlanner {
      * The fullest master gets the value first. Each step is a trial. The plan has no steps if all nodes have the value already.
      *
      * @param before the value that each of the nodes has now
-     * @throws RefusedException if the option is a secret, which would stand in plans and journals
+     * @throws RefusedException if the option is a secret, which would appear in plans and journals
      */
     public static Plan plan(ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
         requireNoSecret(option);
@@ -40,7 +40,7 @@ public final class ConfigurationPlanner {
                 .thenComparing(id -> -picture.factsOf(id).usedMemoryBytes());
     }
 
-    /** @throws RefusedException as {@link #plan}, for those who would first ask for the value */
+    /** @throws RefusedException if the option is a secret; lets callers check that before they read its value */
     public static void requireNoSecret(String option) {
         if (SecretParameters.isSecret(option)) {
             throw new RefusedException(PlanObstacle.SECRET_SETTING, option);

@@ -18,7 +18,7 @@ public final class CreatePlanner {
      * @param nodes empty nodes, in the order in which a person named them; the first one is met by all others
      * @param replicas per master
      * @param seed the same seed gives the same plan
-     * @throws RefusedException with what would be needed
+     * @throws RefusedException naming the unmet requirement
      */
     public static Plan plan(List<EmptyNode> nodes, int replicas, long seed) {
         if (nodes.stream().map(EmptyNode::id).distinct().count() < nodes.size()) {

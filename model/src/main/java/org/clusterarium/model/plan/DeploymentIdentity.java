@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeId;
  *
  * @param nodes ids of the members in order, those still in handshake left out
  * @param epoch the highest configEpoch
- * @param slotMapHash of which node owns which slots: FNV-1a with 64 bits, which tells maps apart but is no protection against forgery
+ * @param slotMapHash 64-bit FNV-1a hash of the slot owners; it detects changes but is not cryptographic
  */
 public record DeploymentIdentity(List<NodeId> nodes, long epoch, long slotMapHash) {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -28,7 +28,7 @@ public record DeploymentIdentity(List<NodeId> nodes, long epoch, long slotMapHas
         return new DeploymentIdentity(members.stream().map(ClusterNode::id).toList(), epoch, slotMapHash(topology));
     }
 
-    /** Equal for equal owners of all slots, in any order and with any other members. */
+    /** Hashes which node owns which slots. The order of nodes, and nodes without slots, do not affect the result. */
     public static long slotMapHash(ClusterTopology topology) {
         long hash = FNV_OFFSET;
         for (ClusterNode node : topology.nodes().stream()

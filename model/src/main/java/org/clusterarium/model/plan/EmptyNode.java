@@ -7,7 +7,7 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * A node that is in no cluster yet and holds no keys; the caller has asked it (CLUSTER MYID, CLUSTER INFO, DBSIZE).
  *
- * @param host what dies together with the node
+ * @param host the node's failure domain
  */
 public record EmptyNode(NodeId id, NodeAddress address, String host) {
     Candidate candidate() {

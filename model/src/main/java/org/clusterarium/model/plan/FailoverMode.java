@@ -2,7 +2,7 @@ package org.clusterarium.model.plan;
 
 /** How a replica takes over ({@code CLUSTER FAILOVER}). */
 public enum FailoverMode {
-    /** Agreed with the living master: no write is lost. */
+    /** Coordinated with the running master: no write is lost. */
     ORDERLY(""),
     /** Without the master, which is dead, but with the votes of the other masters. */
     FORCE("FORCE"),

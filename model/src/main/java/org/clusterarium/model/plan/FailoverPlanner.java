@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Promotes a replica: orderly if the master lives, with the votes of the others if it is dead. */
+/** Plans the promotion of a replica: coordinated if the master is up, forced with the votes of the other masters if it is down. */
 public final class FailoverPlanner {
     private FailoverPlanner() {}
 
@@ -44,7 +44,7 @@ public final class FailoverPlanner {
         return plan.build();
     }
 
-    /** The steps by which a replica takes over; where Sentinels watch, they do it. */
+    /** Returns the steps that promote a replica. If Sentinels monitor the master, they perform the failover. */
     static List<PlanStep> promote(ClusterPicture picture, NodeId replica, ClusterNode master, FailoverMode mode) {
         return SentinelFailover.of(picture, master)
                 .map(watched -> watched.promote(replica, mode))
@@ -52,8 +52,8 @@ public final class FailoverPlanner {
     }
 
     /**
-     * The replica that lost least if it took over now: the one with the highest replication offset. One whose link to a living master is
-     * down would not be obeyed by it. One that may not take over by itself (nofailover) does so when a person says it, but others come first.
+     * Returns the best replica to promote: the one with the highest replication offset. Replicas without a link to a running master are excluded. Replicas flagged
+     * nofailover can be promoted manually, but others are preferred.
      */
     static Optional<ClusterNode> best(ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
@@ -102,18 +102,18 @@ public final class FailoverPlanner {
         return FailoverMode.TAKEOVER;
     }
 
-    /** Whether enough masters live to promote a replica by their votes, if only some of them would give theirs. */
+    /** Whether the usable masters that match {@code votes} form a majority that can promote a replica. */
     static boolean hasMajority(ClusterTopology topology, Predicate<ClusterNode> votes) {
         return Voters.of(topology, voter -> voter.isUsable() && votes.test(voter))
                 .hasMajority();
     }
 
     /**
-     * Whose place is to be taken.
+     * A request to fail over a master.
      *
      * @param replica empty for the one that has received most of the master's data
-     * @param allowTakeover whether a replica may promote itself without votes if no majority of masters is left; the only way out after the
-     *     loss of a majority, and wrong if the majority lives on the other side of a network split
+     * @param allowTakeover whether a replica may promote itself without votes if no majority of masters is left. That is the only recovery then, but wrong if the
+     *     majority is alive across a network partition
      */
     public record FailoverRequest(NodeId master, Optional<NodeId> replica, boolean allowTakeover) {}
 }

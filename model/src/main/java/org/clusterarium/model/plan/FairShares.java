@@ -5,8 +5,8 @@ final class FairShares {
     private FairShares() {}
 
     /**
-     * Shares that sum to the total, each the exact share rounded down or up. Those that have more than their rounded down share are
-     * rounded up first, which spares moves; then those with the larger remainder, then the earlier ones.
+     * Shares that sum to the total, each the exact share rounded down or up. Entries that already have more than their rounded-down share are rounded up first,
+     * which saves moves. Then come larger remainders, then earlier entries.
      *
      * @param weights at least one above 0
      * @param have what each has now
@@ -38,7 +38,7 @@ final class FairShares {
         return shares;
     }
 
-    /** 0.1 three times is not 0.3: what is this close to a whole number is that number. */
+    /** Tolerance for floating-point errors: a value this close to a whole number counts as that number. */
     private static final double ROUNDING = 1e-7;
 
     private static int next(double[] weights, long[] shares, double[] remainders, long[] have) {

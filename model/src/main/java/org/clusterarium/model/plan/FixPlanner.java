@@ -30,9 +30,9 @@ import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Plans the repair of a cluster: open slots in every combination of marks, slots without owner, slots claimed twice, ghosts, strangers and
- * replicas that hold a slot for open. {@code redis-cli --cluster fix} repairs the first three (clusterManagerFixOpenSlot,
- * clusterManagerFixSlotsCoverage, clusterManagerFixMultipleSlotOwners); where its way can lose keys, the order here is another one.
+ * Plans the repair of a cluster. It covers open slots, slots without owner, slots claimed twice, stale members, nodes that do not know each other, and replicas with
+ * open slots. {@code redis-cli --cluster fix} repairs the first three (clusterManagerFixOpenSlot, clusterManagerFixSlotsCoverage,
+ * clusterManagerFixMultipleSlotOwners). Where its order of steps can lose keys, this planner uses a different one.
  */
 public final class FixPlanner {
     /** Stands for the unowned slots while they are distributed. */
@@ -43,7 +43,7 @@ public final class FixPlanner {
     private final Map<List<SlotRepair.Action>, BitSet> slotsByRepair = new LinkedHashMap<>();
     private final Map<Reason, BitSet> slotsByReason = new LinkedHashMap<>();
     private final BitSet toDealOut = new BitSet();
-    /** Replicas by the lost master whose place they take. */
+    /** The replica to promote for each lost master. */
     private final Map<NodeId, NodeId> promotions = new TreeMap<>();
 
     private FixPlanner(FixRequest request) {
@@ -51,7 +51,7 @@ public final class FixPlanner {
         damage = new SlotDamage(request.observation(), request.holdings());
     }
 
-    /** Keys that lie where they do not belong, as far as they were counted. */
+    /** Returns findings for keys on masters that do not own their slot, as far as keys were counted. */
     public static List<Finding> strayKeys(ClusterObservation observation, SlotHoldings holdings) {
         SlotDamage damage = new SlotDamage(observation, holdings);
         List<Finding> findings = new ArrayList<>();
@@ -86,7 +86,8 @@ public final class FixPlanner {
         SlotSet inQuestion = damage.slotsInQuestion();
         Optional<NodeId> silent = damage.holdings.silent();
         if (silent.isPresent() && !inQuestion.isEmpty()) {
-            // a new owner could cost the keys that it has; so could a meeting of strangers before the slots are settled
+            // assigning a new owner could lose that master's uncounted keys; so could a MEET before the slots are
+            // settled
             return new FixPlan(
                     builder().build(), List.of(Reason.of(PlanObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
         }
@@ -136,7 +137,7 @@ public final class FixPlanner {
                 (repair, slots) -> part.apply(repair).forEach(action -> plan.add(action.step(SlotSet.ofBits(slots)))));
     }
 
-    /** One after the other: each needs a later epoch than all before it, of which it has to hear. */
+    /** Adds the failovers one after the other. Each replica needs a higher epoch than the previous ones, so it must learn theirs first. */
     private void addTakeovers(PlanBuilder plan) {
         promotions.forEach((master, replica) -> {
             FailoverMode mode = getsVotes(replica) ? FailoverMode.FORCE : FailoverMode.TAKEOVER;
@@ -145,7 +146,7 @@ public final class FixPlanner {
         });
     }
 
-    /** The others believe a successor only with a later epoch than that of its old id. BUMPEPOCH cannot give it one, because it knows no other node. */
+    /** Gives each node that came back with a new id a higher epoch than its old id, so that others accept its claim. BUMPEPOCH cannot, because the node knows no other. */
     private void addEpochs(PlanBuilder plan) {
         long epoch = DeploymentIdentity.of(damage.merged).epoch() + promotions.size();
         for (NodeId node : damage.merged.owners().stream()
@@ -156,7 +157,7 @@ public final class FixPlanner {
         }
     }
 
-    /** A master that was told to forget the replica does not vote for it. */
+    /** Whether a majority would vote for the replica. A master that has forgotten the replica does not vote for it. */
     private boolean getsVotes(NodeId replica) {
         return FailoverPlanner.hasMajority(
                 damage.merged,
@@ -178,8 +179,8 @@ public final class FixPlanner {
     }
 
     /**
-     * Keys that a node shows in no slot may be of any slot that it does not own. To mark a slot as importing shows its keys. A move of open slots to the node
-     * does so, too.
+     * Adds steps for hidden keys, which a node lists in no slot; they may belong to any slot that it does not own. Marking a slot as importing reveals them, as does
+     * a move of open slots to the node.
      */
     private void addHidden(PlanBuilder plan) {
         Set<NodeId> targets =
@@ -257,7 +258,7 @@ public final class FixPlanner {
         }
     }
 
-    /** A node deletes its keys as soon as it hears that others own their slots. */
+    /** Whether all other nodes still reach a node that does not answer this program. It would delete its keys if its slots were given to others. */
     private boolean isHeldForAlive(NodeId silent) {
         return request.observation().views().stream()
                 .allMatch(view -> view.topology()
@@ -272,13 +273,16 @@ public final class FixPlanner {
                 : Optional.empty();
     }
 
-    /** No replica is elected for a master that lost its address, because it does not count as failed. */
+    /**
+     * Whether a replica may be promoted: if the user permits it, or if a majority exists and the master has lost its address. Such a master never counts as failed,
+     * so no election starts.
+     */
     private boolean mayTakeOver(ClusterNode lost) {
         return request.permits(FixOption.TAKE_OVER)
                 || lost.has(NodeFlag.NOADDR) && FailoverPlanner.hasMajority(damage.merged, voter -> true);
     }
 
-    /** Slots without owner and without keys go to the masters with the fewest, in few ranges. */
+    /** Gives slots without owner and without keys to the masters with the fewest slots, in few ranges. */
     private void dealOut() {
         List<ClusterNode> takers = damage.masters.values().stream()
                 .filter(ClusterNode::isUsable)
@@ -329,7 +333,7 @@ public final class FixPlanner {
         slotsByReason.computeIfAbsent(Reason.of(why, node), key -> new BitSet()).set(slot);
     }
 
-    /** What a person has decided that a repair may do: it cannot be known whether a node comes back. */
+    /** Risky repairs that the user must allow, because the program cannot know whether a node will come back. */
     public enum FixOption {
         /**
          * Slots of masters that cannot be asked and have no replica are given to others, empty, though the master may come back with their keys
@@ -340,18 +344,18 @@ public final class FixPlanner {
         FORGET_FAILED,
         /** Replicas take the place of lost masters, without votes where no majority is left. */
         TAKE_OVER,
-        /** Keys of slots of others, which the owners do not have, are brought to them: a client may have deleted them there. */
+        /** Stray keys that the slot's owner lacks are moved to it. The risk: a client may have deleted them there on purpose. */
         BRING_BACK_KEYS,
-        /** Keys of slots of others are deleted though the owners have other values under the same names: a client may have written them last. */
+        /** Stray keys are deleted even if the slot's owner has a different value. The risk: the stray value may be the newer one. */
         DELETE_DIFFERING_COPIES
     }
 
     /**
      * What is known about a damaged cluster.
      *
-     * @param holdings of the slots that {@link SlotHoldings#slotsInQuestion} names, on all reachable masters; where more is known, keys that lie in the
-     *     wrong place are repaired too
-     * @param options what a person has decided
+     * @param holdings of the slots that {@link SlotHoldings#slotsInQuestion} names, on all reachable masters; where more is known, keys that lie in the wrong place
+     *     are repaired too
+     * @param options the risky repairs that the user allows
      */
     public record FixRequest(ClusterObservation observation, SlotHoldings holdings, Set<FixOption> options) {
         public FixRequest {

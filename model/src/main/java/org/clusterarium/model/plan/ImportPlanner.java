@@ -16,8 +16,7 @@ public final class ImportPlanner {
     private ImportPlanner() {}
 
     /**
-     * @param databases of the source, and into which of the cluster each of them goes: a cluster has only 0, unless its servers have
-     *     {@code cluster-databases}
+     * @param databases maps each source database to a database of the cluster; a cluster has only 0, unless its servers have {@code cluster-databases}
      * @param copy whether the source keeps its keys; without it they are gone there
      * @param replace whether keys that exist in the cluster are overwritten; without it the import stops at the first such key
      * @throws RefusedException if slots are open or not covered, or the source is a member itself
@@ -40,10 +39,10 @@ public final class ImportPlanner {
     }
 
     /**
-     * Into which database of a cluster each of a server can go: a chosen one into the same, or into 0 where the cluster does not have it; without a
-     * choice all that have keys, if the cluster has all of them, else 0.
+     * Maps a server's databases to a cluster's. A chosen database keeps its number, or goes to 0 if the cluster lacks it. Without a choice, all non-empty ones keep
+     * their numbers if the cluster has them all; otherwise only 0 is imported.
      *
-     * @param filled those of the server that have keys
+     * @param filled the server's databases that have keys
      * @param chosen empty for no choice
      * @param ofCluster how many databases the cluster has
      */
@@ -57,14 +56,14 @@ public final class ImportPlanner {
         return ways.isEmpty() ? new TreeMap<>(Map.of(0, 0)) : ways;
     }
 
-    /** Each of the chosen databases into the same, or into 0 where the cluster does not have it. */
+    /** Maps each chosen database to the same number, or to 0 if the cluster lacks it. */
     public static SortedMap<Integer, Integer> databases(Set<Integer> chosen, int ofCluster) {
         SortedMap<Integer, Integer> ways = new TreeMap<>();
         chosen.forEach(from -> ways.put(from, from < ofCluster ? from : 0));
         return ways;
     }
 
-    /** How many databases all nodes of a cluster have. */
+    /** Returns the smallest number of databases that any node of the cluster has. */
     public static int databases(ClusterObservation cluster) {
         return cluster.configuration().values().stream()
                 .map(values -> values.getOrDefault(ConfigurationCheck.DATABASES, "1"))

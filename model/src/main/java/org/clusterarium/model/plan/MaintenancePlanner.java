@@ -14,9 +14,8 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /**
- * Frees one host after the other of masters, hands it to a person and takes it back: its masters fail over to replicas on other hosts,
- * all wait until the old masters follow the new ones, the person works, and the next host is not touched before this one's nodes are back and
- * in sync. Or it hands over one node after the other.
+ * Plans rolling maintenance, host by host or node by node. A host's masters fail over to replicas on other hosts, and the plan waits until the old masters follow
+ * the new ones. Then the host is handed over to the user. The next host is not touched before this one's nodes are back and in sync.
  */
 public final class MaintenancePlanner {
     private final ClusterPicture picture;
@@ -48,7 +47,7 @@ public final class MaintenancePlanner {
         return plan(picture, hosts, failBack, "");
     }
 
-    /** As {@link #nodeByNode(ClusterPicture, List, boolean, String)}, for servers that may come back with any version, the same on all. */
+    /** Like {@link #nodeByNode(ClusterPicture, List, boolean, String)}, but the servers may come back with any version, as long as all have the same. */
     public static Plan nodeByNode(ClusterPicture picture, List<String> hosts, boolean failBack) {
         return nodeByNode(picture, hosts, failBack, "");
     }
@@ -79,9 +78,9 @@ public final class MaintenancePlanner {
     }
 
     /**
-     * These replicas become masters again, one after the other, by orderly failovers.
+     * Plans orderly failovers that make these replicas masters again, one after the other.
      *
-     * @param successors at most one of each shard; those that are no replicas any more are left out
+     * @param successors at most one of each shard; those that are no longer replicas are left out
      */
     public static Plan failBack(ClusterPicture picture, List<NodeId> successors) {
         MaintenancePlanner planner = new MaintenancePlanner(picture, "", PlanKind.FAILOVER);
@@ -148,7 +147,7 @@ public final class MaintenancePlanner {
         restartSentinels(host, true);
     }
 
-    /** @param withHost whether they were away together with it */
+    /** @param withHost whether the Sentinels were stopped together with the host */
     private void restartSentinels(String host, boolean withHost) {
         SentinelReports reports = picture.watching().reports();
         for (SentinelReport sentinel : reports.all()) {
@@ -177,7 +176,7 @@ public final class MaintenancePlanner {
         plan.awaitAgreement(picture.topology().nodes().size());
     }
 
-    /** Outside a cluster a server that starts again may follow the master in its file, or none. */
+    /** Reattaches a replica to its current master. Outside a cluster, a restarted server follows the master in its configuration file, or none. */
     private void followAgain(NodeId node) {
         now.topology().node(node).flatMap(ClusterNode::masterId).ifPresent(master -> {
             plan.add(new PlanStep.Replicate(node, master));

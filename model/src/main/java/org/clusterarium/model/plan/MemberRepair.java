@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Repairs of membership: ghosts are forgotten, strangers introduced, replicas that hold a slot for open or follow a replica are corrected. */
+/** Plans membership repairs: forgets stale nodes, introduces nodes that do not know each other, and fixes replicas that have open slots or follow a replica. */
 final class MemberRepair {
     private final FixRequest request;
     private final Map<NodeId, ClusterTopology> views = new TreeMap<>();
@@ -44,12 +44,12 @@ final class MemberRepair {
         return left;
     }
 
-    /** Strangers meet; comes before anything in which they deal with each other. */
+    /** The MEET steps. They must run before any step in which these nodes deal with each other. */
     List<PlanStep> introductions() {
         return introductions;
     }
 
-    /** All else. */
+    /** All steps except the introductions. */
     List<PlanStep> steps() {
         return steps;
     }
@@ -78,8 +78,8 @@ final class MemberRepair {
     }
 
     /**
-     * Nodes that look for each other at old addresses: one of them meets one of each group that is still connected, and gossip tells the others. A node
-     * that is known by its id gets its new address by CLUSTER MEET.
+     * Reconnects nodes that look for each other at old addresses. One node meets a member of each connected group, and gossip does the rest. CLUSTER MEET updates
+     * the address of a node that is known by its id.
      */
     private void reunite() {
         List<NodeId> scattered = views.keySet().stream()
@@ -102,7 +102,7 @@ final class MemberRepair {
         }
     }
 
-    /** Those that hear of each other: gossip passes over links of either direction. */
+    /** Returns the nodes that gossip can reach from this one. It passes over links in either direction. */
     private Set<NodeId> connected(NodeId start) {
         Set<NodeId> all = new TreeSet<>(Set.of(start));
         boolean grows = true;
@@ -122,7 +122,7 @@ final class MemberRepair {
         return all;
     }
 
-    /** What the others know of a node. */
+    /** Which other nodes list a node, which of those have lost its address, and which do not know it. */
     private record Fame(List<NodeId> listedBy, List<NodeId> lostBy, List<NodeId> unknownTo) {}
 
     private Fame fame(NodeId node) {
@@ -147,7 +147,7 @@ final class MemberRepair {
         if (own != null && views.values().stream().anyMatch(view -> Membership.areRivals(own, view))) {
             left.add(Reason.of(PlanObstacle.IN_ANOTHER_CLUSTER, node.id()));
         } else if (own != null && own.memberCount() > 1) {
-            // gossip tells the others of a stranger, but never mends an address that was lost
+            // gossip spreads an unknown node, but never repairs a lost address
             fame.unknownTo().stream().limit(1).forEach(observer -> introduce(observer, node.id()));
             fame.lostBy().forEach(observer -> introduce(observer, node.id()));
         } else if (fame.unknownTo().isEmpty() && !isGhost) {
@@ -186,7 +186,7 @@ final class MemberRepair {
                         .isPresent());
     }
 
-    /** A replica of the ghost would answer that it cannot forget its master ({@code cluster.c}, CLUSTER FORGET). */
+    /** Plans FORGET for a stale node, unless it still has a replica: a replica cannot forget its master ({@code cluster.c}, CLUSTER FORGET). */
     private void forget(ClusterNode ghost, List<NodeId> knowing) {
         List<NodeId> able = knowing.stream()
                 .filter(observer -> merged.node(observer)
@@ -226,7 +226,7 @@ final class MemberRepair {
         // what is open at the master too came from there, and is closed with it
     }
 
-    /** A replica refuses SETSLOT, and a master before Valkey 8 does not pass it on: what is left is to join anew and copy all data again. */
+    /** Resets the replica and lets it rejoin with a full sync. This is the only option: a replica refuses SETSLOT, and a master before Valkey 8 does not replicate it. */
     private void startAfresh(NodeId replica, NodeId master) {
         steps.add(new PlanStep.Reset(replica, false));
         steps.add(new PlanStep.Meet(replica, master));

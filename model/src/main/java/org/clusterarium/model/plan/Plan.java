@@ -20,12 +20,12 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Work as data: what will be done, in which order, and for which cluster it was thought out. What a person should know before it
- * runs is not part of it: that is assessed against the cluster as it is then ({@code model.preview}).
+ * An ordered list of steps, with the cluster that they were planned for. Warnings are not part of it: they are assessed against the cluster just before it runs
+ * ({@code model.preview}).
  *
  * @param madeFor the cluster as it was when the plan was made
  * @param nodes every node of that cluster and every newcomer, in order of id
- * @param balance why slots move, where a load is shared among masters
+ * @param balance why slots move, if the plan balances load
  * @param unreached nodes that should change too, but have no step because they could not be asked
  */
 public record Plan(
@@ -43,7 +43,7 @@ public record Plan(
         unreached = List.copyOf(unreached);
     }
 
-    /** A plan that shares no load. */
+    /** Creates a plan without a balance explanation or unreached nodes. */
     public Plan(PlanKind kind, DeploymentIdentity madeFor, List<PlannedNode> nodes, List<PlanStep> steps) {
         this(kind, madeFor, nodes, steps, Optional.empty(), List.of());
     }
@@ -64,7 +64,7 @@ public record Plan(
         return new Plan(kind, madeFor, nodes, steps, balance, silent);
     }
 
-    /** This plan, after the steps of another one for the same cluster. */
+    /** Returns this plan with the steps of another plan for the same cluster prepended. */
     public Plan after(Plan first) {
         Map<NodeId, PlannedNode> all = new TreeMap<>();
         Stream.concat(nodes.stream(), first.nodes.stream()).forEach(node -> all.putIfAbsent(node.id(), node));
@@ -131,7 +131,7 @@ public record Plan(
                 .toList();
     }
 
-    /** Without steps, if all that they do is to move slots and these have arrived: by this plan, or by another hand. */
+    /** Returns a plan without steps if this one only moves slots and all are already at their targets; otherwise this plan. */
     public Plan unlessArrived(ClusterTopology now) {
         boolean movesOnly = steps.stream()
                 .allMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.AwaitAgreement);
@@ -174,7 +174,7 @@ public record Plan(
         IMPORT,
         BACKUP,
         RESTORE,
-        /** Options of servers. */
+        /** Changes configuration options of servers. */
         CONFIGURE,
         /** Changes at Sentinels. */
         SENTINEL,
@@ -184,7 +184,7 @@ public record Plan(
     /**
      * A node that a plan knows: its identity, and where and on which host it was when the plan was made. Steps name nodes by id alone.
      *
-     * @param host what dies together with the node
+     * @param host the node's failure domain
      */
     public record PlannedNode(NodeId id, NodeAddress address, String host) {}
 
@@ -195,7 +195,7 @@ public record Plan(
                 .toList();
     }
 
-    /** Slots that change hands, with all their keys. */
+    /** A move of slots, with all their keys, from one master to another. */
     public record SlotMove(NodeId source, NodeId target, SlotSet slots) {
         /** @throws IllegalArgumentException without slots, or to the node that has them */
         public SlotMove {
@@ -222,7 +222,7 @@ public record Plan(
             this.hasBus = hasBus;
         }
 
-        /** @throws RefusedException if there is no cluster yet, only one fresh node; a repair tells so itself */
+        /** @throws RefusedException if there is no cluster yet, only one fresh node; a repair reports that itself */
         static PlanBuilder of(PlanKind kind, ClusterPicture picture) {
             if (kind != PlanKind.FIX) {
                 picture.requireFormed();
@@ -262,12 +262,12 @@ public record Plan(
             return this;
         }
 
-        /** Wait until all have heard of what was done; servers outside a cluster do not talk about others. */
+        /** Adds a wait until all nodes agree. Does nothing outside a cluster, where there is no gossip. */
         PlanBuilder awaitAgreement(int members) {
             return hasBus ? add(new PlanStep.AwaitAgreement(members)) : this;
         }
 
-        /** Moves, and waiting until all have heard of them. */
+        /** Adds the moves, followed by a wait until all nodes agree. */
         PlanBuilder moves(List<SlotMove> moves) {
             moves.forEach(move -> steps.add(new PlanStep.MoveSlots(move)));
             if (!moves.isEmpty()) {

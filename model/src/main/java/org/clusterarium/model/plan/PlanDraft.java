@@ -16,8 +16,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Changes put together bit by bit, as by dragging: which master shall get which slots, and the master of each replica. The plan is made
- * from it, for a cluster as it is then; changes that are fulfilled already ask for nothing.
+ * Changes that the user stages one by one, for example by dragging: which master shall get which slots, and the master of each replica. The plan is built from it
+ * for the current cluster; changes that are already in place need no steps.
  *
  * @param slots by the master that shall get them; no slot twice
  * @param masters the master to follow, by node
@@ -45,7 +45,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return Optional.of(draft);
     }
 
-    /** With slots for a master, instead of the one that was to get them before. */
+    /** Returns a copy that assigns more slots to a master, replacing any earlier assignment of these slots. */
     public PlanDraft withSlots(NodeId target, SlotSet more) {
         Map<NodeId, SlotSet> changed = new TreeMap<>();
         slots.forEach((node, wanted) -> put(changed, node, wanted.minus(more)));
@@ -53,14 +53,14 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return new PlanDraft(changed, masters);
     }
 
-    /** With a node that follows this master, instead of an earlier choice. */
+    /** Returns a copy in which a node follows this master, replacing an earlier choice. */
     public PlanDraft withReplica(NodeId node, NodeId master) {
         Map<NodeId, NodeId> changed = new TreeMap<>(masters);
         changed.put(node, master);
         return new PlanDraft(slots, changed);
     }
 
-    /** With all changes of another draft, which count more than those here. */
+    /** Returns a copy with all changes of a later draft, which take precedence. */
     public PlanDraft with(PlanDraft later) {
         PlanDraft all = this;
         for (Map.Entry<NodeId, SlotSet> change : later.slots.entrySet()) {
@@ -72,7 +72,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return all;
     }
 
-    /** Without these slots for this target. */
+    /** Returns a copy without this move. */
     public PlanDraft without(SlotMove move) {
         Map<NodeId, SlotSet> changed = new TreeMap<>(slots);
         put(
@@ -82,7 +82,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return new PlanDraft(changed, masters);
     }
 
-    /** Without the change that the node follows a master. */
+    /** Returns a copy without the staged change of this node's master. */
     public PlanDraft withoutReplica(NodeId node) {
         Map<NodeId, NodeId> changed = new TreeMap<>(masters);
         changed.remove(node);
@@ -125,7 +125,7 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         return soFar;
     }
 
-    /** A master that gave all its slots away has no keys either. */
+    /** Returns the picture after a plan. A master that gave all its slots away has no keys either. */
     private static ClusterPicture after(ClusterPicture picture, Plan plan) {
         ClusterTopology topology = Projection.after(picture.topology(), plan);
         Map<NodeId, ServerState> facts = new TreeMap<>(picture.facts());

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterarium.model.text.KeyName;
 
-/** Why something cannot be planned or carried out, or what is left half done. Each has a sentence in English, in which facts stand for {@code {0}} and so on. */
+/** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
 public enum PlanObstacle {
     BAD_WEIGHT("A weight must be 0 or more, not {0} for {1}"),
     BAD_THRESHOLD("A threshold must be 0 or more percent, not {0}"),
@@ -283,9 +283,9 @@ public enum PlanObstacle {
     UNREADABLE("{0} sent an answer that cannot be read: {1}"),
 
     // why a step failed
-    /** The words of a server, or of this computer, as they came. */
+    /** A verbatim message from a server or the operating system. */
     SAID("{0}"),
-    /** Why a node gave no answer, in the words of this computer. */
+    /** The local error message for a node that gave no answer. */
     NO_REPLY("{0}"),
     AFTER("{0} (after {1} s)"),
     ATTEMPTS("{0} ({1} attempts)"),
@@ -432,7 +432,7 @@ public enum PlanObstacle {
         return text;
     }
 
-    /** The last fact of sentences about keys: one of them by name, if one is known. */
+    /** Returns the last argument for messages about keys: an example key if one is known, otherwise an empty text. */
     public static Object oneIs(Optional<byte[]> key) {
         return key.<Object>map(name -> Reason.of(ONE_IS, KeyName.of(name))).orElse("");
     }
@@ -448,7 +448,7 @@ public enum PlanObstacle {
         return String.valueOf(fact);
     }
 
-    /** The English sentence with the places of the facts. */
+    /** The English template with its placeholders. */
     public String sentence() {
         return sentence;
     }

@@ -9,8 +9,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * How a cluster differs from the one a plan was made for. A difference is blocking if a step of the plan no longer does what it was meant to do;
- * others are only worth telling: an epoch that advanced, or slots that moved where the plan does not touch them.
+ * How a cluster differs from the one a plan was made for. A difference is blocking if a step of the plan no longer does what it was meant to do; others are only
+ * reported: an epoch that advanced, or slots that moved where the plan does not touch them.
  *
  * @param differences in a fixed order; empty for an unchanged cluster
  */
@@ -27,7 +27,7 @@ public record PlanStaleness(List<Difference> differences) {
         return differences.stream().anyMatch(Difference::blocking);
     }
 
-    /** Nodes of a cluster to be need not know each other: only slots that have an owner by now count. */
+    /** Compares a plan with the current cluster. A CREATE plan is only checked step by step, because its nodes need not know each other yet. */
     public static PlanStaleness of(Plan plan, ClusterTopology now) {
         List<Difference> differences = new ArrayList<>();
         if (plan.kind() != PlanKind.CREATE) {

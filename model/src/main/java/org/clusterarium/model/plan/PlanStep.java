@@ -10,20 +10,20 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * One thing to do, or to wait for. Nodes are named by id; where they are stands in {@link Plan#nodes()}. Each step can be carried out again without harm:
- * after an interruption it is, unless the cluster shows that it was done.
+ * One action or wait in a plan. Nodes are named by id; their addresses are in {@link Plan#nodes()}. Every step is idempotent: it is repeated after an interruption,
+ * unless the cluster shows that it was done.
  *
  * <p>A new kind of step is a record here, a class in {@code app.engine.operation.step} with its rights and commands, a line in {@code Step.of}, its sentence in
  * {@code Plan.properties}, and its line in {@code docs/json.md}. Files and JSON answers need nothing more.
  */
 public sealed interface PlanStep {
-    /** What the step needs and changes, and how it is taken back. */
+    /** The step's preconditions, its effect on the topology, and how it is undone. */
     StepRule rule();
 
     /** Steps of deployments that Sentinels watch. */
     sealed interface OfSentinels extends PlanStep permits SentinelStep {}
 
-    /** Steps that change no member, role or slot, and leave nothing to take back. */
+    /** Steps that change no member, role or slot, and need no undo. */
     sealed interface Passive extends PlanStep {
         @Override
         default StepRule rule() {
@@ -31,7 +31,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** Slots change hands with their keys, by whichever driver the two nodes support; a move that was begun before is carried on. */
+    /** Moves slots with their keys, using the driver that both nodes support. A move that was begun earlier is continued. */
     @WireName("MoveSlots")
     record MoveSlots(SlotMove move) implements PlanStep {
         @Override
@@ -45,9 +45,8 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Keys that lie on a node that does not own their slot go to the owner. While they do, the slot is marked as importing on the node
-     * where they lie, so that it lets them go; then the mark is taken away ({@code redis-cli.c}, clusterManagerFixSlotsCoverage).
-     * A key that the owner has already stays where it is: the owner's is the newer one.
+     * Moves stray keys to the owner of their slot. Meanwhile the slot is marked as importing on the node that holds them, so that it releases them
+     * ({@code redis-cli.c}, clusterManagerFixSlotsCoverage). A key that the owner already has stays where it is, because the owner's value is newer.
      */
     @WireName("MoveKeys")
     record MoveKeys(NodeId source, NodeId owner, SlotSet slots) implements PlanStep {
@@ -58,10 +57,9 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Copies that lie on a node that does not own their slot are deleted there, if the owner has the same; other keys stay, for they may be all that is
-     * left of a write.
+     * Deletes stray keys from a node if the slot's owner has the same value. Other keys stay, because they may be the only copy of a write.
      *
-     * @param differing whether those go too that have another value at the owner
+     * @param differing whether to also delete keys that have a different value at the owner
      */
     @WireName("DeleteCopies")
     record DeleteCopies(NodeId node, NodeId owner, SlotSet slots, boolean differing) implements PlanStep {
@@ -82,8 +80,8 @@ public sealed interface PlanStep {
     }
 
     /**
-     * The node takes slots that it or others see otherwise: SETSLOT STABLE, DELSLOTS (not assigned is no error), ADDSLOTS, BUMPEPOCH,
-     * in one transaction where the server permits ({@code redis-cli.c}, clusterManagerSetSlotOwner).
+     * Makes the node the owner of disputed or unowned slots: SETSLOT STABLE, DELSLOTS (not assigned is no error), ADDSLOTS, BUMPEPOCH, in one transaction where the
+     * server permits ({@code redis-cli.c}, clusterManagerSetSlotOwner).
      */
     @WireName("ClaimSlots")
     record ClaimSlots(NodeId node, SlotSet slots) implements PlanStep {
@@ -94,9 +92,9 @@ public sealed interface PlanStep {
     }
 
     /**
-     * The node gives up a claim that another has as well, without losing the keys: SETSLOT STABLE, DELSLOTS, then SETSLOT IMPORTING from the
-     * owner to be, which keeps the node from deleting its keys when it hears of the new owner (clusterUpdateSlotsConfigWith). A node that does
-     * not know that owner cannot mark the slots; it deletes nothing either, for it owns them no longer when it hears.
+     * The node gives up a duplicate claim without losing the keys: SETSLOT STABLE, DELSLOTS, then SETSLOT IMPORTING from the future owner. The mark keeps it from
+     * deleting its keys when it learns of the new owner (clusterUpdateSlotsConfigWith). A node that does not know that owner cannot mark the slots. It deletes
+     * nothing either, because it no longer owns them by then.
      */
     @WireName("YieldSlots")
     record YieldSlots(NodeId node, NodeId owner, SlotSet slots) implements PlanStep {
@@ -115,7 +113,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** CLUSTER DELSLOTS: the slots have no owner then; only to take back {@link AddSlots} while they are empty. */
+    /** CLUSTER DELSLOTS: leaves the slots without an owner. Only used to undo {@link AddSlots} while they are empty. */
     @WireName("DeleteSlots")
     record DeleteSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
@@ -124,7 +122,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** CLUSTER SET-CONFIG-EPOCH: distinct epochs from the start spare the collisions. A refusal is harmless. */
+    /** CLUSTER SET-CONFIG-EPOCH: distinct epochs from the start avoid epoch collisions. A refusal is harmless. */
     @WireName("SetConfigEpoch")
     record SetConfigEpoch(NodeId node, long epoch) implements Passive {}
 
@@ -147,8 +145,8 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Libraries of functions that the source has and the node has not are loaded there (FUNCTION LIST, FUNCTION LOAD): servers pass them on to
-     * replicas only. Nothing happens between servers before 7.0, which have none.
+     * Loads the source's function libraries that the node lacks (FUNCTION LIST, FUNCTION LOAD), because servers pass them only to replicas. Does nothing on servers
+     * before 7.0, which have none.
      */
     @WireName("CopyFunctions")
     record CopyFunctions(NodeId source, NodeId node) implements Passive {}
@@ -157,8 +155,8 @@ public sealed interface PlanStep {
     @WireName("Replicate")
     record Replicate(NodeId node, NodeId master) implements PlanStep {
         /**
-         * Lets members that follow a replica follow the master of their shard: they could never take over. Servers usually correct this themselves, but Redis 8
-         * can miss it after a planned failover: findings/replica-keeps-following-the-old-master.sh.
+         * Returns steps that attach replicas of replicas to their shard's master, because they could never be promoted otherwise. Servers usually correct this
+         * themselves, but Redis 8 can miss it after a planned failover: findings/replica-keeps-following-the-old-master.sh.
          *
          * @param merged each node as it describes itself
          */
@@ -189,7 +187,7 @@ public sealed interface PlanStep {
     record AwaitReplica(NodeId replica, NodeId master) implements Passive {}
 
     /**
-     * Outside a cluster, REPLICAOF NO ONE: the replica follows its master no longer, and is a master by itself with the data that it has.
+     * Outside a cluster, REPLICAOF NO ONE: the replica becomes a standalone master and keeps its data.
      *
      * @param master the master that it has followed
      */
@@ -215,18 +213,18 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Wait until clients ask a master no more for slots that it gave away. As long as it is a member it answers them MOVED; after its reset it would answer
-     * CLUSTERDOWN. Lasts {@link #MAX_TIMEOUT_SECONDS} at most.
+     * Waits until clients stop sending a master requests for slots that it gave away. As a member it replies MOVED; after its reset it would reply CLUSTERDOWN.
+     * Lasts {@link #MAX_TIMEOUT_SECONDS} at most.
      */
     @WireName("AwaitClients")
     record AwaitClients(NodeId node) implements Passive {
-        /** Clients that still have an old slot map then are not waited for. */
+        /** The maximum wait. Clients that still have an old slot map after it are ignored. */
         public static final int MAX_TIMEOUT_SECONDS = 30;
     }
 
     /**
-     * CLUSTER FORGET sent to each of these nodes, all within the {@link #FORGET_WINDOW_MILLIS ban}: a node that is told later may hear of the
-     * node from one that was told too early, and it is back.
+     * Sends CLUSTER FORGET to each of these nodes within the {@link #FORGET_WINDOW_MILLIS ban}. Otherwise gossip from a node that still knows the removed one could
+     * bring it back.
      */
     @WireName("Forget")
     record Forget(NodeId node, List<NodeId> by) implements PlanStep {
@@ -240,7 +238,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** How long a node refuses to learn again of one that it was told to forget ({@code CLUSTER_BLACKLIST_TTL}). */
+    /** How long a node ignores gossip about a node that it has forgotten ({@code CLUSTER_BLACKLIST_TTL}). */
     long FORGET_WINDOW_MILLIS = 60_000;
 
     /** CLUSTER RESET; hard gives the node a new id. */
@@ -253,10 +251,10 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Empties and resets a server (FLUSHALL, CLUSTER RESET), so that it can join as a replica. The server is in no cluster, but holds copies of keys of this
-     * one and claims their slots. First every key is looked for at the master of its slot: nothing is deleted while one is missing there.
+     * Empties and resets a server (FLUSHALL, CLUSTER RESET), so that it can join as a replica. The server is in no cluster, but holds copies of keys of this one and
+     * claims their slots. First every key is looked for at the master of its slot: nothing is deleted while one is missing there.
      *
-     * @param all whether keys go too that are missing in the cluster
+     * @param all whether to also delete keys that are missing in the cluster
      */
     @WireName("DropCopies")
     record DropCopies(NodeId node, boolean all, List<NodeId> masters) implements PlanStep {
@@ -273,7 +271,7 @@ public sealed interface PlanStep {
     /**
      * CONFIG SET.
      *
-     * @param before the value that it has now, for the way back
+     * @param before the current value, for undo
      * @param rewrite whether CONFIG REWRITE then saves it, where the server has a file
      * @param isTrial whether the node gets its old value back if its health gets worse
      */
@@ -297,7 +295,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** SHUTDOWN NOSAVE is never used: the node saves if it is configured to. */
+    /** Shuts a node down. SHUTDOWN NOSAVE is never used: the node saves if it is configured to. */
     @WireName("Shutdown")
     record Shutdown(NodeId node) implements PlanStep {
         @Override
@@ -306,7 +304,7 @@ public sealed interface PlanStep {
         }
     }
 
-    /** The host is free of masters: a person works on it and says when done. */
+    /** Hands a host without masters over to the user, and waits until the user confirms that the work is done. */
     @WireName("HandOver")
     record HandOver(String host, List<NodeId> nodes) implements Passive {
         public HandOver {
@@ -328,8 +326,8 @@ public sealed interface PlanStep {
     }
 
     /**
-     * Compare servers that came back with how they were before: whether they were restarted, their version, settings and data. If something differs, a person
-     * decides before another master changes places.
+     * Compare servers that came back with how they were before: whether they were restarted, their version, settings and data. If something differs, the user
+     * decides before the next failover.
      *
      * @param version that they shall have, such as {@code 8.6}; empty for any, the same on all
      */

@@ -27,7 +27,7 @@ public final class Projection {
         topology.nodes().forEach(node -> nodes.put(node.id(), node));
         this.plan = plan;
         if (plan.kind() == PlanKind.CREATE) {
-            // its nodes get their slots before they meet
+            // the nodes of a new cluster get their slots before they meet
             plan.nodes().forEach(node -> nodes.putIfAbsent(node.id(), newcomer(node)));
         }
     }
@@ -36,7 +36,7 @@ public final class Projection {
         return after(topology, plan, plan.steps());
     }
 
-    /** After these steps of the plan, which need not be all. */
+    /** Returns the topology after the given steps, which may be only part of the plan. */
     public static ClusterTopology after(ClusterTopology topology, Plan plan, List<PlanStep> steps) {
         Projection projection = new Projection(topology, plan);
         steps.forEach(step -> step.rule().change().accept(projection));
@@ -62,7 +62,7 @@ public final class Projection {
         }
     }
 
-    /** Nodes that do not answer now do so then. */
+    /** Clears the PFAIL and FAIL flags of nodes that have come back. */
     void comeBack(List<NodeId> returned) {
         returned.forEach(id -> change(id, node -> {
             Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
@@ -76,20 +76,20 @@ public final class Projection {
         nodes.remove(node);
     }
 
-    /** Outside a cluster, servers do not know each other. */
+    /** Makes a node a replica of a master, adding it first if needed: outside a cluster there is no MEET step. */
     void follow(NodeId replica, NodeId master) {
         join(replica);
         change(replica, node -> node.asReplicaOf(master));
     }
 
-    /** Slots change hands; marks of the move are gone. */
+    /** Moves slots to another owner and clears their migration marks. */
     void give(NodeId from, NodeId to, SlotSet slots) {
         take(from, slots);
         close(from, slots);
         change(to, node -> closed(node.withSlots(node.slots().plus(slots)), slots));
     }
 
-    /** Nodes of a cluster to be get their slots before they meet. */
+    /** Assigns slots to a node, adding it first if needed: the nodes of a new cluster get their slots before they meet. */
     void add(NodeId owner, SlotSet slots) {
         join(owner);
         change(owner, node -> node.withSlots(node.slots().plus(slots)));
@@ -99,7 +99,7 @@ public final class Projection {
         change(owner, node -> node.withSlots(node.slots().minus(slots)));
     }
 
-    /** Other owners lose the slots. */
+    /** Makes a node the only owner of the slots. */
     void claim(NodeId owner, SlotSet slots) {
         List.copyOf(nodes.keySet()).forEach(id -> take(id, slots));
         change(owner, node -> closed(node.withSlots(node.slots().plus(slots)), slots));

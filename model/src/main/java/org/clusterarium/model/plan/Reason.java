@@ -6,9 +6,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.text.Failures;
 
 /**
- * A reason as a value, which each view words in its own language.
+ * A message code with arguments, which each view renders in its own language.
  *
- * @param facts ids of nodes, slots, numbers, texts, reasons and lists of these, in the order in which the reason's sentence names them
+ * @param facts ids of nodes, slots, numbers, texts, reasons and lists of these, in the order of the message's placeholders
  */
 public record Reason(PlanObstacle what, List<Object> facts) {
     public Reason {
@@ -19,12 +19,12 @@ public record Reason(PlanObstacle what, List<Object> facts) {
         return new Reason(what, List.of(facts));
     }
 
-    /** What a node answered instead of what was hoped for, or why it did not answer. */
+    /** Creates a reason from a node's unexpected reply, or from the error if it did not answer. */
     public static Reason said(NodeReply reply) {
         return of(reply.answered() ? PlanObstacle.SAID : PlanObstacle.NO_REPLY, reply.complaint());
     }
 
-    /** Why something failed: the reason of a refusal, otherwise the words of the failure. */
+    /** Creates a reason from an exception: its own reason if it is a refusal, otherwise its message. */
     public static Reason of(Throwable failure) {
         return Failures.cause(failure) instanceof RefusedException refused
                 ? refused.reason()
@@ -36,7 +36,7 @@ public record Reason(PlanObstacle what, List<Object> facts) {
         return what.with(facts.toArray());
     }
 
-    /** This reason, and all that stand in its facts. */
+    /** Returns this reason and all reasons nested in its facts. */
     public Stream<Reason> all() {
         return Stream.concat(Stream.of(this), facts.stream().flatMap(Reason::within));
     }

@@ -17,21 +17,21 @@ import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Shares slots, keys, memory or traffic among masters by weight. Like {@code redis-cli --cluster rebalance} it does nothing while every
- * master is within the threshold, and then brings each to its share; unlike it, it never moves a slot more than that takes, rounds
- * in favour of the fewest moves and keeps ranges together.
+ * Shares slots, keys, memory or traffic among masters by weight. Like {@code redis-cli --cluster rebalance} it does nothing while every master is within the
+ * threshold, and then brings each to its share. Unlike redis-cli, it never moves more slots than needed, rounds in favour of the fewest moves and keeps ranges
+ * together.
  */
 public final class RebalancePlanner {
-    /** A plan must take away at least this part of what masters have above their shares. */
+    /** A plan must remove at least this fraction of the masters' surplus over their shares. */
     private static final double MIN_RELIEF = 0.1;
 
     private RebalancePlanner() {}
 
     /**
-     * A plan without steps if everything is in balance.
+     * Plans a rebalance. The plan has no steps if everything is in balance.
      *
-     * @throws RefusedException if slots are open, the measure was not taken, a weight names no usable master, all weights are 0, or
-     *     one slot has so much of the load that moving others would hardly help
+     * @throws RefusedException if slots are open, the measure was not taken, a weight names no usable master, all weights are 0, or one slot has so much of the load
+     *     that moving others would hardly help
      */
     public static Plan plan(ClusterPicture picture, RebalanceRequest request) {
         picture.requireCluster();
@@ -49,7 +49,7 @@ public final class RebalancePlanner {
 
     private record Proposal(List<SlotMove> moves, Balance balance, SlotLoad load) {}
 
-    /** Thousands of slots are not moved to relieve a master of next to nothing. */
+    /** Refuses a plan that would move slots but hardly reduce the imbalance, because of one hot slot. */
     private static void requireGain(Proposal proposal) {
         boolean isDrained =
                 proposal.balance().reasons().stream().anyMatch(reason -> reason.cause() == MoveReason.Cause.DRAINED);
@@ -142,7 +142,7 @@ public final class RebalancePlanner {
         return isEmpty ? SlotLoad.UNIFORM : load;
     }
 
-    /** redis-cli's rule: off by more than the threshold is who has slots but no share, a share but no slots, or is this far from it. */
+    /** Applies redis-cli's rule. A master is out of balance if it has slots but no share, a share but no load, or misses its share by more than the threshold. */
     private static boolean isBalanced(
             List<SlotSet> slots, long[] have, long[] shares, boolean[] draining, double thresholdPercent) {
         for (int i = 0; i < have.length; i++) {
@@ -169,7 +169,7 @@ public final class RebalancePlanner {
         /** redis-cli's {@code CLUSTER_MANAGER_REBALANCE_THRESHOLD}. */
         public static final double DEFAULT_THRESHOLD_PERCENT = 2;
 
-        /** @throws RefusedException for a negative or endless weight or threshold */
+        /** @throws RefusedException for a negative or non-finite weight or threshold */
         public RebalanceRequest {
             weights = Collections.unmodifiableMap(new TreeMap<>(weights));
             weights.forEach((node, weight) -> {
@@ -182,7 +182,7 @@ public final class RebalancePlanner {
             }
         }
 
-        /** By slots, all masters alike, empty ones included. */
+        /** Creates a request that balances by slot count, with equal weights and including empty masters. */
         public static RebalanceRequest bySlots() {
             return new RebalanceRequest(Measure.SLOTS, Map.of(), DEFAULT_THRESHOLD_PERCENT, true);
         }

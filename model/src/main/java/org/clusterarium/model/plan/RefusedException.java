@@ -22,7 +22,7 @@ public class RefusedException extends IllegalStateException {
         this.reason = reason;
     }
 
-    /** What servers say often ends with a full stop of its own. */
+    /** Appends a full stop unless the text has one; server messages often do. */
     private static String sentence(String text) {
         return text.endsWith(".") ? text : text + ".";
     }

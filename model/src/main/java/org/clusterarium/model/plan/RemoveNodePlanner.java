@@ -14,9 +14,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Takes a node out of the cluster: its slots go to the other masters, its replicas to those that need them most, all nodes forget it within
- * the minute in which none learns it again, and it is reset. A master that gave away its last slot may have turned itself into a replica
- * (redis 7, {@code cluster.c}, SETSLOT NODE): all steps hold for both.
+ * Takes a node out of the cluster: its slots go to the other masters, its replicas to those that need them most, and all nodes forget it within the one-minute ban.
+ * Then it is reset. A master that gave away its last slot may have turned itself into a replica (redis 7, {@code cluster.c}, SETSLOT NODE): all steps work for
+ * either role.
  */
 public final class RemoveNodePlanner {
     private RemoveNodePlanner() {}
@@ -60,7 +60,7 @@ public final class RemoveNodePlanner {
         return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
     }
 
-    /** Outside a cluster only replicas leave. Sentinels would bring a living one back, so they forget it when it has ended. */
+    /** Plans a removal outside a cluster, where only replicas can leave. Sentinels would reattach a running one, so they are reset after it has shut down. */
     private static Plan detach(ClusterPicture picture, ClusterNode leaving, boolean shutdown) {
         if (!leaving.isUsable()) {
             throw new RefusedException(PlanObstacle.UNREACHABLE, leaving.id());
@@ -69,7 +69,7 @@ public final class RemoveNodePlanner {
                 leaving.masterId().orElseThrow(() -> new RefusedException(PlanObstacle.IS_THE_MASTER, leaving.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
         rehomeReplicas(plan, picture, leaving);
-        // by its master: Sentinels learn of a new replica up to ten seconds late
+        // look up the name by its master: Sentinels learn of a new replica up to ten seconds late
         NodeAddress followed = picture.member(master).address();
         Optional<String> watched = picture.watching().reports().nameOf(followed);
         if (shutdown && watched.isPresent()) {

@@ -7,8 +7,8 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Chooses which master a replica serves best: one on another host, with the fewest replicas (redis-cli's only criterion, add-node with
- * {@code --cluster-slave}), none of them on the replica's host, and then the one with the most slots.
+ * Chooses the best master for a replica. It prefers a master on another host, then the fewest replicas (redis-cli's only criterion in add-node with
+ * {@code --cluster-slave}). Next come the fewest replicas on this replica's host, and the most slots.
  */
 final class ReplicaHome {
     private ReplicaHome() {}

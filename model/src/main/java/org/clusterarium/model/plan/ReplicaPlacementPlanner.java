@@ -12,15 +12,15 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
 /**
- * Chooses masters and gives each its replicas, on other hosts where possible: the first placement of {@code redis-cli --cluster create}
- * ({@code redis-cli.c}, clusterManagerCommandCreate), then {@link AntiAffinity} in the place of its randomised optimiser. Left-over
- * nodes are dealt until none is left, where redis-cli deals one per master and leaves the rest empty.
+ * Chooses masters and gives each its replicas, on other hosts where possible: the first placement of {@code redis-cli --cluster create} ({@code redis-cli.c},
+ * clusterManagerCommandCreate), then {@link AntiAffinity} in the place of its randomised optimiser. All left-over nodes become extra replicas, whereas redis-cli
+ * assigns one per master and leaves the rest empty.
  */
 public final class ReplicaPlacementPlanner {
-    /** Fewer masters cannot survive the loss of one: two are no majority of two. */
+    /** The minimum number of masters. With two, the survivor of a failure would not be a majority. */
     public static final int MIN_MASTERS = 3;
 
-    /** Most nodes of one plan; the cluster specification recommends at most 1000. */
+    /** Maximum nodes in one plan; the cluster specification recommends at most 1000. */
     public static final int MAX_NODES = 4_096;
 
     private ReplicaPlacementPlanner() {}
@@ -116,8 +116,8 @@ public final class ReplicaPlacementPlanner {
     /**
      * An empty node that may become part of a cluster.
      *
-     * @param host what dies together: two candidates with the same text share a fate. redis-cli compares IP texts; labs whose hosts share
-     *     one address compare host names.
+     * @param host the failure domain: candidates with the same text fail together. redis-cli compares IP texts; labs whose hosts share one address compare host
+     *     names.
      */
     public record Candidate(NodeAddress address, String host) {
         /** A candidate whose IP text stands for its host, as redis-cli takes it. */
@@ -134,7 +134,7 @@ public final class ReplicaPlacementPlanner {
     }
 
     /**
-     * One range per master, ascending, as redis-cli deals them: each ends where a running sum in single precision rounds to.
+     * One range per master, ascending, as redis-cli allocates them: each ends at a rounded single-precision running sum.
      *
      * @throws RefusedException unless {@code 1 <= masters <= 16384}
      */

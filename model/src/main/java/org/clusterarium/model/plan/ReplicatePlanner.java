@@ -8,15 +8,15 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Lets a replica, or a master without slots, follow another master. Outside a cluster a master without replicas can do so too, with all its keys:
- * after a failover without it, an old master comes back as one, and nothing but this makes it a replica.
+ * Lets a replica, or a master without slots, follow another master. Outside a cluster a master without replicas can do so too, even if it has keys. An old master
+ * that missed a failover comes back as a master, and only this makes it a replica.
  */
 public final class ReplicatePlanner {
     private ReplicatePlanner() {}
 
     /**
-     * @param master empty for the one that needs it most
-     * @throws RefusedException if the node owns slots or keys, follows this master already, or the master is no living one
+     * @param master empty for the master that needs a replica most
+     * @throws RefusedException if the node owns slots or keys, follows this master already, or the master is not a reachable master
      */
     public static Plan plan(ClusterPicture picture, NodeId node, Optional<NodeId> master) {
         ClusterNode replica = picture.member(node);

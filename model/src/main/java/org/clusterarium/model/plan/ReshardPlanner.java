@@ -86,7 +86,7 @@ public final class ReshardPlanner {
     public sealed interface ReshardRequest {
         NodeId target();
 
-        /** These slots, from their owners; those that the target has already stay. */
+        /** A request for these specific slots. Those that the target already owns stay there. */
         record Chosen(NodeId target, SlotSet slots) implements ReshardRequest {
             /** @throws RefusedException without slots */
             public Chosen {
@@ -97,7 +97,7 @@ public final class ReshardPlanner {
         }
 
         /**
-         * So many slots, from each source in proportion to what it has.
+         * A request for a number of slots, taken from each source in proportion to its slots.
          *
          * @param slots 1 … 16384
          * @param sources empty for all other masters

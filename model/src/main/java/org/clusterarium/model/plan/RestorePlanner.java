@@ -89,9 +89,9 @@ public final class RestorePlanner {
     public record RestoreFacts(BackupContent content, Map<NodeId, Reader> readers) {}
 
     /**
-     * What one node has told about the values that it reads.
+     * The value formats that one node can read.
      *
-     * @param formats empty if it has not told them: its version then decides
+     * @param formats empty if it has not reported them: its version then decides
      * @param moduleTypes data types of its modules, as an RDB file names them
      */
     public record Reader(Optional<RdbVersions> formats, Set<String> moduleTypes) {}
@@ -111,7 +111,7 @@ public final class RestorePlanner {
      * @param versions the keys for each version of the RDB format that a server must know to read them
      * @param modules how many keys there are of each data type of a module
      * @param databases one more than the highest number of a database that has keys
-     * @param memoryBytes that the keys took where they come from; an estimate
+     * @param memoryBytes estimated memory of the keys on the original servers
      * @param bytes of the keys of each slot in the files
      */
     public record BackupContent(
@@ -139,7 +139,7 @@ public final class RestorePlanner {
                     .toList();
         }
 
-        /** Memory that the keys of some slots take, if their share is that in the files. */
+        /** Estimates the memory of the keys in some slots from their share of the bytes in the files. */
         long memoryOf(SlotSet slots) {
             long all = bytes.stream().mapToLong(Long::longValue).sum();
             double share = slots.stream().mapToLong(bytes::get).sum() / (double) Math.max(1, all);

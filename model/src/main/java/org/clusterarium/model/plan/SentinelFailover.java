@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 
-/** Promotions where Sentinels watch: a change of roles without them leaves clients at a server that takes no writes, and the Sentinels change the roles again. */
+/** Plans failovers through the Sentinels. Bypassing them would leave clients at a server that refuses writes, and the Sentinels would change the roles again. */
 final class SentinelFailover {
     private final Watching watching;
     private final String name;
@@ -36,10 +36,10 @@ final class SentinelFailover {
     }
 
     /**
-     * Empty if no Sentinel watches the server.
+     * Creates the planner for a master; empty if no Sentinel monitors it.
      *
-     * @param former master when its turn comes; in a plan of several failovers it need not be the one that Sentinels call so now
-     * @throws RefusedException if they watch it under two names: each would get a failover of its own
+     * @param former the master at the time of the step; in a plan with several failovers, it may not be the current one
+     * @throws RefusedException if Sentinels monitor it under two names: each would get its own failover
      */
     static Optional<SentinelFailover> of(ClusterPicture picture, ClusterNode former) {
         SentinelReports reports = picture.watching().reports();
@@ -67,7 +67,7 @@ final class SentinelFailover {
     }
 
     /**
-     * Lets the Sentinels choose. That is soon done, while it takes them ten seconds to read a preference.
+     * Lets the Sentinels choose the replica. That is faster, because they need ten seconds to read a changed priority.
      *
      * @param expected the replica that they would choose now
      */
@@ -79,7 +79,7 @@ final class SentinelFailover {
         return new SentinelStep.FailOver(name, replica, former, mode, watching.priorityOf(former), isOpen, sentinels);
     }
 
-    /** Promotes a replica, after it was made the first choice where it is not. */
+    /** Promotes a specific replica. If it is not the Sentinels' first choice, priorities are changed first and restored afterwards. */
     List<PlanStep> promote(NodeId replica, FailoverMode mode) {
         List<SentinelStep.Prefer> preferences = isFirstChoice(replica) ? List.of() : preferences(replica);
         List<PlanStep> steps = new ArrayList<>(preferences);
@@ -91,7 +91,7 @@ final class SentinelFailover {
         return steps;
     }
 
-    /** Whether its priority decides; equal ones leave it to the data, which change all the time. */
+    /** Whether the replica alone has the best priority. With equal priorities the replication offset decides, which changes all the time. */
     private boolean isFirstChoice(NodeId replica) {
         List<ReplicaReport> successors = group.promotableReplicas();
         return idOf(group.instance()).equals(former)

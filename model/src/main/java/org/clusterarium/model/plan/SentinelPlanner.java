@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
-/** Plans what is changed at the Sentinels themselves, at all of them alike. Failovers are planned by {@link FailoverPlanner}. */
+/** Plans changes to the Sentinels themselves, applied to all of them. Failovers are planned by {@link FailoverPlanner}. */
 public final class SentinelPlanner {
     private static final String PASSWORD = "auth-pass";
     private static final String QUORUM = "quorum";
@@ -47,7 +47,7 @@ public final class SentinelPlanner {
         return planner.plan.build();
     }
 
-    /** The steps by which all Sentinels forget a replica that has ended; refused as {@link #forgetDead}. */
+    /** Returns the steps that make all Sentinels forget a stopped replica. Refuses in the same cases as {@link #forgetDead}. */
     static List<PlanStep> forgetReplica(ClusterPicture picture, String name, NodeAddress gone) {
         return resets(
                 name,
@@ -72,7 +72,7 @@ public final class SentinelPlanner {
         return steps;
     }
 
-    /** A new Sentinel watches every master, with the settings of the others. They find it by its hello messages. */
+    /** Plans that a new Sentinel monitors every master, with the settings of the existing Sentinels. They discover it by its hello messages. */
     public static Plan add(ClusterPicture picture, NodeAddress sentinel) {
         SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.ADD_NODE);
         for (String name : planner.reports.masterNames()) {
@@ -114,7 +114,7 @@ public final class SentinelPlanner {
         return planner.plan.build();
     }
 
-    /** What a Sentinel must find again after a restart is what all of them see now. */
+    /** Creates a restart step. Afterwards the Sentinel must rediscover the Sentinels and replicas that all of them see now. */
     static SentinelStep restart(
             SentinelReports reports, String name, NodeAddress sentinel, String version, boolean withHost) {
         List<SentinelReports.Opinion> opinions = reports.opinions(name);
@@ -131,7 +131,7 @@ public final class SentinelPlanner {
     }
 
     /**
-     * All Sentinels watch a master from now on.
+     * Plans that all Sentinels monitor a master.
      *
      * @throws RefusedException if they watch it under another name, or the quorum is below 1 or above their number
      */
@@ -151,9 +151,9 @@ public final class SentinelPlanner {
     }
 
     /**
-     * No Sentinel watches the master any longer.
+     * Plans that all Sentinels stop monitoring the master.
      *
-     * @throws RefusedException if none does
+     * @throws RefusedException if none monitors it
      */
     public static Plan remove(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
@@ -171,7 +171,7 @@ public final class SentinelPlanner {
     /**
      * All Sentinels get the same value of an option of SENTINEL SET.
      *
-     * @throws RefusedException if the option is a password, which would stand in plans and journals, or a quorum above the number of Sentinels
+     * @throws RefusedException if the option is a password, which would appear in plans and journals, or a quorum above the number of Sentinels
      */
     public static Plan set(ClusterPicture picture, String name, String option, String value) {
         if (option.equalsIgnoreCase(PASSWORD)) {

@@ -5,7 +5,7 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Something that Sentinels are told to do, or that is done for them. They are named by address, masters by the name that Sentinels give them. */
+/** A plan step that involves Sentinels. Sentinels are identified by address, and masters by the name that Sentinels give them. */
 public sealed interface SentinelStep extends PlanStep.OfSentinels {
     /** The lowest {@code replica-priority} with which a replica can take over. */
     int FIRST_CHOICE = 1;
@@ -14,9 +14,9 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
      * SENTINEL FAILOVER, after which all Sentinels send clients to the replica. A living master stops taking writes until the replica has them all: Sentinels of
      * Valkey 9 see to that themselves (COORDINATED), for others the master's clients are paused.
      *
-     * @param masterPriority {@code replica-priority} of the master, which counts when it shall be master again
-     * @param isOpen whether the Sentinels choose: another replica than this may take over, and on the way back another server than this be the master
-     * @param sentinels the first that can does it
+     * @param masterPriority the master's {@code replica-priority}, needed to fail back to it
+     * @param isOpen whether the Sentinels choose: a different replica may be promoted, and during a rollback a different server may be the master
+     * @param sentinels tried in order until one performs the failover
      */
     @WireName("SentinelFailover")
     record FailOver(
@@ -40,10 +40,10 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     }
 
     /**
-     * Sentinels promote the replica with the lowest {@code replica-priority}: it is set, and they are waited for until they have read it.
+     * Sets a {@code replica-priority} and waits until the Sentinels have read it. They promote the replica with the lowest value.
      *
-     * @param before to which it is set back
-     * @param isBack whether this sets it back, so that there is nothing to wait for
+     * @param before the previous priority, which is restored later
+     * @param isBack whether this step restores the priority; then there is nothing to wait for
      */
     @WireName("PreferReplica")
     record Prefer(String name, NodeId replica, int priority, int before, boolean isBack, List<NodeAddress> sentinels)
@@ -61,11 +61,11 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     }
 
     /**
-     * SENTINEL RESET at one Sentinel: it forgets the replicas and Sentinels of a master, and finds again those that are alive, for which is waited. Where this is
-     * done during an outage there will be no failover until the master lives again, so that it is refused then.
+     * SENTINEL RESET at one Sentinel: it forgets a master's replicas and Sentinels. The step waits until it has rediscovered the live ones. It is refused during an
+     * outage, because no failover would happen until the master returns.
      *
-     * @param others Sentinels that it will find again, at least
-     * @param replicas that it will find again, at least
+     * @param others minimum number of Sentinels that it must rediscover
+     * @param replicas minimum number of replicas that it must rediscover
      */
     @WireName("SentinelReset")
     record Reset(String name, NodeAddress sentinel, int others, int replicas) implements SentinelStep {
@@ -81,7 +81,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
      * @param others Sentinels that it will find again, at least
      * @param replicas that it will find again, at least
      * @param version that it shall have then, as {@link PlanStep.VerifyRestart} has it
-     * @param withHost whether it was away together with the servers of its host, and is only waited for
+     * @param withHost whether it was stopped together with its host, so that the step only waits for it
      */
     @WireName("SentinelRestart")
     record Restart(String name, NodeAddress sentinel, int others, int replicas, String version, boolean withHost)
@@ -101,7 +101,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
         }
     }
 
-    /** SENTINEL REMOVE: a Sentinel watches a master no longer, and forgets how it did. */
+    /** SENTINEL REMOVE: a Sentinel stops monitoring a master and forgets its settings. */
     @WireName("SentinelRemove")
     record Remove(String name, NodeAddress master, int quorum, NodeAddress sentinel) implements SentinelStep {
         @Override

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What the reachable masters say of themselves: the facts that repairs of slots are decided on. */
+/** Slot claims, migration marks and key counts as the reachable masters report them. Slot repairs are decided from these. */
 final class SlotDamage {
     final ClusterTopology merged;
     /** Masters that answered, by id. */
@@ -70,8 +70,8 @@ final class SlotDamage {
     }
 
     /**
-     * By owner, its slots that another node takes for those of a node whose epoch is not lower: the owner's word does not count against that
-     * ({@code cluster.c}, clusterUpdateSlotsConfigWith). A master that was frozen while slots moved may wake up so.
+     * Finds, by owner, slots that some node attributes to another node with an equal or higher epoch. The owner's claim cannot override that ({@code cluster.c},
+     * clusterUpdateSlotsConfigWith). A master that was frozen while slots moved may wake up with such a view.
      */
     Map<NodeId, SlotSet> disbelieved() {
         Map<NodeId, SlotSet> disbelieved = new TreeMap<>();
@@ -94,7 +94,7 @@ final class SlotDamage {
         return disbelieved;
     }
 
-    /** Slots of which the master holds keys though another one owns them and none of them is in question, by owner. */
+    /** Returns the undisputed slots of other masters in which this master holds keys, by owner. */
     Map<NodeId, SlotSet> strays(NodeId holder) {
         SlotSet strays = holdings.heldBy(holder).minus(slotsInQuestion());
         Map<NodeId, SlotSet> byOwner = new TreeMap<>();
@@ -107,7 +107,7 @@ final class SlotDamage {
         return byOwner;
     }
 
-    /** Whether another node takes it for the owner. */
+    /** Whether any other node considers this node the slot's owner. */
     boolean isBelieved(int slot, NodeId node) {
         return believed.computeIfAbsent(node, this::ascribedByOthers).contains(slot);
     }
@@ -130,7 +130,7 @@ final class SlotDamage {
         return claimants;
     }
 
-    /** Who owns the slot by hearsay and could not be asked. */
+    /** Returns the slot's owner according to other nodes, if that owner could not be queried. */
     Optional<ClusterNode> silentOwner(int slot) {
         return merged.nodes().stream()
                 .filter(node -> node.slots().contains(slot) && !masters.containsKey(node.id()))
@@ -145,7 +145,7 @@ final class SlotDamage {
                 .findFirst();
     }
 
-    /** The node that gets the slot from it, if there is one. */
+    /** Returns the node to which this node is migrating the slot, if any. */
     Optional<NodeId> migratingTo(int slot, NodeId node) {
         return Optional.ofNullable(migrating.getOrDefault(slot, Map.of()).get(node));
     }
@@ -162,17 +162,17 @@ final class SlotDamage {
         return holdings.keys(slot, node);
     }
 
-    /** Whether the node holds keys that it shows in no slot. */
+    /** Whether the node holds keys that it lists in no slot. */
     boolean hidesKeys(NodeId node) {
         return facts.getOrDefault(node, ServerState.UNKNOWN).hiddenKeys() > 0;
     }
 
-    /** Whether the node takes no more keys. */
+    /** Whether the node is too full to accept more keys. */
     boolean isFull(NodeId node) {
         return facts.getOrDefault(node, ServerState.UNKNOWN).isFull();
     }
 
-    /** Whether the node can read the keys that the other one sends; true if one of them has not told its version. */
+    /** Whether the first node can read keys sent by the second; true if one of them has not reported its version. */
     boolean takesKeys(NodeId node, NodeId of) {
         return !RdbVersions.excludes(version(node), version(of), RdbVersions::takesKeysOf);
     }
@@ -181,7 +181,7 @@ final class SlotDamage {
         return facts.getOrDefault(node, ServerState.UNKNOWN).version();
     }
 
-    /** The master who answers for the node: itself, or the one it follows since it was replaced; empty if that could not be asked. */
+    /** Returns the node if it is an answering master, or else the master that it now follows; empty if that could not be queried. */
     Optional<NodeId> masterFor(NodeId node) {
         if (masters.containsKey(node)) {
             return Optional.of(node);

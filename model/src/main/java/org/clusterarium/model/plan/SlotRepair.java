@@ -10,15 +10,15 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Decides for one slot how it gets back to one owner with all its keys and without marks. In every case: who owns the slot in the end is
- * settled first and in such an order that no node deletes keys; then keys that lie elsewhere go there; marks without keys are taken away.
+ * Decides for one slot how it gets back to one owner with all its keys and without marks. First the final owner is settled, in an order in which no node deletes
+ * keys. Then stray keys move to it, and marks without keys are cleared.
  *
- * <p>Background: a node that hears of a new owner with a higher epoch deletes the keys of a slot it owned until then, but leaves a slot alone
- * that it is importing ({@code cluster.c}, clusterUpdateSlotsConfigWith). And an owner that is migrating refuses keys it does not have,
- * so that keys cannot be brought back to it before its mark is gone (getNodeByQuery).
+ * <p>Background: a node that hears of a new owner with a higher epoch deletes the keys of a slot it owned until then, but leaves a slot alone that it is importing
+ * ({@code cluster.c}, clusterUpdateSlotsConfigWith). And an owner that is migrating refuses keys it does not have, so that keys cannot be brought back to it before
+ * its mark is gone (getNodeByQuery).
  */
 final class SlotRepair {
-    /** One command group on the slot; the other node where the kind needs one. */
+    /** One repair action on the slot. {@code other} is the second node, for kinds that need one. */
     record Action(Kind kind, NodeId node, NodeId other) {
         PlanStep step(SlotSet slots) {
             return switch (kind) {
@@ -57,14 +57,14 @@ final class SlotRepair {
         return repair.actions;
     }
 
-    /** The repair of a slot whose only owner is not believed by all: it takes a later epoch. */
+    /** The repair of a slot whose only owner is not accepted by all nodes: the owner takes a higher epoch. */
     static List<Action> ofDisbelieved(NodeId owner) {
         return List.of(new Action(Kind.CLAIM, owner, owner));
     }
 
     /**
-     * The repair of a slot that several nodes claim. A node that no other takes for the owner has come back with old data, and does not get it. Of the others
-     * the one with the most keys keeps it, with equal keys the one with the latest epoch.
+     * The repair of a slot that several nodes claim. A claimant that no other node considers the owner has come back with old data, and loses. Among the rest, the
+     * most keys win, then the highest epoch.
      */
     static List<Action> ofClaimedTwice(SlotDamage damage, int slot, List<NodeId> claimants) {
         SlotRepair repair = new SlotRepair(damage, slot);
@@ -106,14 +106,14 @@ final class SlotRepair {
     }
 
     /**
-     * The beginning of a repair, by which it is settled who owns the slot. All slots are settled before strangers meet: a node that hears of a
-     * claim with a later epoch deletes the keys of its own.
+     * Returns the leading actions of a repair, which settle the slot's owner. They run before any MEET, because a node deletes its keys when it learns of a claim
+     * with a higher epoch.
      */
     static List<Action> settling(List<Action> repair) {
         return repair.stream().takeWhile(SlotRepair::settles).toList();
     }
 
-    /** What follows. */
+    /** Returns the actions of a repair that follow {@link #settling}. */
     static List<Action> afterSettling(List<Action> repair) {
         return repair.stream().dropWhile(SlotRepair::settles).toList();
     }
@@ -122,13 +122,13 @@ final class SlotRepair {
         return action.kind() == Kind.YIELD || action.kind() == Kind.CLAIM;
     }
 
-    /** Whether the slot is on its way to a node that cannot be asked: keys may be there. */
+    /** Returns the slot's migration target if it cannot be queried. It may hold keys. */
     static Optional<NodeId> unreachableTarget(SlotDamage damage, int slot, NodeId owner) {
         return damage.migratingTo(slot, owner)
                 .filter(target -> damage.masterFor(target).isEmpty());
     }
 
-    /** Carries a move on that has begun, if its target has room and reads the keys; otherwise the owner stays and its mark goes. Returns the owner in the end. */
+    /** Continues a started move if its target has room and can read the keys; otherwise clears the owner's mark. Returns the final owner. */
     private NodeId settleOwned(NodeId owner) {
         Optional<NodeId> announced = damage.migratingTo(slot, owner).or(() -> newerHolder(owner));
         if (announced.isEmpty()) {
@@ -152,7 +152,7 @@ final class SlotRepair {
         return owner;
     }
 
-    /** Who has keys of the slot that its owner cannot read, and takes those of the owner: there is no way back for them, only onward. */
+    /** Finds an importing node that holds keys the owner cannot read, and that can read all others. The move must then continue to it. */
     private Optional<NodeId> newerHolder(NodeId owner) {
         return damage.masters.keySet().stream()
                 .filter(node -> damage.keys(slot, node) > 0
@@ -162,7 +162,7 @@ final class SlotRepair {
                 .findFirst();
     }
 
-    /** Whether it can read the keys of all others that have some of the slot. */
+    /** Whether the node can read the keys of every master that holds keys of the slot. */
     private boolean canHaveAll(NodeId node) {
         return damage.masters.keySet().stream()
                 .allMatch(other -> damage.keys(slot, other) == 0 || damage.takesKeys(node, other));

@@ -11,31 +11,31 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What planners, previews and the runner must know of a step: what the cluster must be like for it, what it changes, and whether it can be taken back.
+ * The preconditions, effect and undo of a plan step, as planners, previews and the runner need them.
  *
  * @param change what the step does to the members, their roles and their slots
- * @param wayBack plans the steps that take it back; empty if nothing does
- * @param needs what must hold when its turn comes
+ * @param wayBack plans the steps that undo it; empty if it is irreversible
+ * @param needs preconditions that must hold when the step runs
  */
 public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanner>> wayBack, List<Need> needs) {
 
-    /** Something that must hold. */
+    /** A condition that the topology must meet before a step runs. */
     public interface Need {
-        /** Why it does not hold; empty if it does. */
+        /** Returns why the condition does not hold; empty if it does. */
         Optional<Reason> hindrance(ClusterTopology now);
     }
 
-    /** A step after which there is nothing to take back. */
+    /** Creates the rule for a step that needs no undo. */
     static StepRule leavesNothing(Consumer<Projection> change) {
         return comesBack(change, undo -> {});
     }
 
-    /** A step that cannot be taken back, or not wholly. */
+    /** Creates the rule for a step that cannot be undone, or only in part. */
     static StepRule lasts(Consumer<Projection> change) {
         return new StepRule(change, Optional.empty(), List.of());
     }
 
-    /** A step that others take back. */
+    /** Creates the rule for a step that other steps can undo. */
     static StepRule comesBack(Consumer<Projection> change, Consumer<UndoPlanner> wayBack) {
         return new StepRule(change, Optional.of(wayBack), List.of());
     }
@@ -45,12 +45,12 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
                 change, wayBack, Stream.concat(needs.stream(), Stream.of(need)).toList());
     }
 
-    /** Why the step does not fit the cluster, if it does not. */
+    /** Returns the first violated precondition; empty if the step fits the cluster. */
     Optional<Reason> hindrance(ClusterTopology now) {
         return needs.stream().flatMap(need -> need.hindrance(now).stream()).findFirst();
     }
 
-    /** Slots that the target has already are no hindrance: the step, or another hand, moved them before. */
+    /** Requires that the source or the target owns the slots. The target may have them already, from an earlier attempt or a manual move. */
     static Need ownedByEither(SlotMove move) {
         return now -> hindrance(
                 PlanObstacle.SLOTS_ELSEWHERE,

@@ -3,7 +3,7 @@ package org.clusterarium.model.plan;
 import java.util.List;
 
 /**
- * What the files of this program know about a deployment, and its servers cannot tell.
+ * Facts about a deployment that come from this program's files, because its servers cannot report them.
  *
  * @param operations that were begun on these servers and have not ended, the newest first
  * @param missingReplicas {@code host:port} of replicas outside a cluster that were seen earlier and do not answer now

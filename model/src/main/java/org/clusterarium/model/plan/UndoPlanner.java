@@ -10,15 +10,15 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Plans the way back: the steps that were done, undone in reverse order. It is prepared before a plan starts, and again from the steps that were
- * done when it stops half-way. Some things have no way back; they are named.
+ * Plans a rollback: the completed steps, undone in reverse order. It is prepared before a plan starts, and again from the completed steps if the plan stops
+ * half-way. Irreversible steps are listed.
  */
 public final class UndoPlanner {
     private final ClusterTopology before;
     private final List<NodeId> members;
     private final List<PlanStep> steps = new ArrayList<>();
     private final List<PlanStep> irreversible = new ArrayList<>();
-    /** The cluster before the step that is taken back. */
+    /** The cluster before the step that is being undone. */
     private ClusterTopology then;
 
     private UndoPlanner(ClusterTopology before) {
@@ -31,10 +31,10 @@ public final class UndoPlanner {
     }
 
     /**
-     * The way back.
+     * A rollback plan with its limits.
      *
      * @param plan made for the cluster as it will be after the steps
-     * @param irreversible steps that it does not take back, or not wholly
+     * @param irreversible steps that it undoes only in part or not at all
      */
     public record Undo(Plan plan, List<PlanStep> irreversible) {
         public Undo {
@@ -47,7 +47,7 @@ public final class UndoPlanner {
         return undo(plan, before, plan.steps());
     }
 
-    /** As {@link #undo(Plan, ClusterTopology)}, of the steps that were done. */
+    /** Like {@link #undo(Plan, ClusterTopology)}, but only for the steps that were done. */
     public static Undo undo(Plan plan, ClusterTopology before, List<PlanStep> done) {
         UndoPlanner undo = new UndoPlanner(before);
         for (int i = done.size() - 1; i >= 0; i--) {
@@ -63,20 +63,20 @@ public final class UndoPlanner {
         step.rule().wayBack().ifPresentOrElse(way -> way.accept(this), () -> irreversible.add(step));
     }
 
-    // how steps are taken back
+    // how steps are undone
 
     void add(PlanStep step) {
         steps.add(step);
     }
 
-    /** There is nothing to agree about before the first change. */
+    /** Repeats a wait for agreement, unless the rollback has not changed anything yet. */
     void awaitAgain(PlanStep.AwaitAgreement agreement) {
         if (!steps.isEmpty()) {
             steps.add(agreement);
         }
     }
 
-    /** A master that was forced out of its role may be dead, or lack writes. */
+    /** Undoes an orderly failover. A forced one is irreversible, because the old master may be dead or lack writes. */
     void failBack(PlanStep.Failover failover) {
         if (failover.mode() == FailoverMode.ORDERLY) {
             steps.add(new PlanStep.Failover(failover.master(), failover.replica(), FailoverMode.ORDERLY));
@@ -85,7 +85,7 @@ public final class UndoPlanner {
         }
     }
 
-    /** By the time of the way back Sentinels know the old master as a replica like the others. */
+    /** Undoes an orderly Sentinel failover. The old master is an ordinary replica by then, so it temporarily gets the best priority. */
     void failBack(SentinelStep.FailOver failover) {
         if (failover.mode() != FailoverMode.ORDERLY) {
             irreversible.add(failover);
@@ -104,7 +104,7 @@ public final class UndoPlanner {
     void followAgain(PlanStep.Replicate replicate) {
         ClusterNode earlier = then.node(replicate.node()).orElse(null);
         if (earlier != null && earlier.masterId().equals(Optional.of(replicate.master()))) {
-            // it was only made sure of
+            // the node already followed this master: nothing to undo
             return;
         }
         if (earlier != null && earlier.masterId().isPresent()) {
@@ -121,7 +121,7 @@ public final class UndoPlanner {
         steps.add(new PlanStep.AwaitReplica(node, master));
     }
 
-    /** Those of them who were not there before. */
+    /** Removes those of the nodes that were not members before the plan. */
     void sendAway(NodeId... nodes) {
         for (NodeId node : nodes) {
             if (before.node(node).isEmpty()) {

@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** What no undo repairs. The user must accept each kind by itself: with an option of the command, or with a check box in the window. */
+/** Damage that no undo can repair. The user must accept each kind separately: with an option of the command, or with a check box in the window. */
 public enum Harm {
     /** Servers refuse writes, or all commands. */
     STOP_WRITES,

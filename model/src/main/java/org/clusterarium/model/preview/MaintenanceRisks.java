@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.SentinelReports;
 final class MaintenanceRisks {
     private final Plan plan;
     private final ClusterPicture picture;
-    /** Masters that refuse writes already, or were named. */
+    /** Masters that already refuse writes, or for which that risk was already reported. */
     private final Set<NodeId> refusing = new TreeSet<>();
 
     private final List<Risk> risks = new ArrayList<>();
@@ -52,7 +52,7 @@ final class MaintenanceRisks {
     }
 
     private void follow() {
-        // what is so before or afterwards is told as such
+        // findings that hold before or after the plan are not temporary risks
         Set<Finding> known = new HashSet<>(placement(picture.topology()));
         known.addAll(placement(Projection.after(picture.topology(), plan)));
         refusing.addAll(lackingReplicas(picture.topology(), Set.of()));
@@ -98,7 +98,7 @@ final class MaintenanceRisks {
         }
     }
 
-    /** Whether the Sentinels on other hosts could still replace a master. */
+    /** Reports the masters that the Sentinels on the remaining hosts could no longer fail over. */
     private List<Finding> withoutSentinels(PlanStep.HandOver work) {
         SentinelReports reports = picture.watching().reports();
         Set<String> hosts = picture.topology().nodes().stream()
@@ -175,7 +175,7 @@ final class MaintenanceRisks {
         return Optional.empty();
     }
 
-    /** What the successor will run; empty if that is not known. */
+    /** The version that the successor will run; empty if unknown. */
     private static String then(ClusterPicture picture, NodeId successor, boolean isRestarted, String wanted) {
         String now = picture.factsOf(successor).version();
         if (!isRestarted || wanted.contains(" ")) {
@@ -201,7 +201,7 @@ final class MaintenanceRisks {
                 > 1;
     }
 
-    /** {@code Redis 8.6} if that is what the person asks for. */
+    /** Capitalizes a version that the user entered, as in {@code Redis 8.6}. */
     private static String asWritten(String version) {
         return version.isEmpty() ? "" : version.substring(0, 1).toUpperCase(Locale.ROOT) + version.substring(1);
     }

@@ -5,10 +5,10 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 
 /**
- * What a look at the slots that a plan moves has shown.
+ * The result of inspecting the slots that a plan moves.
  *
- * @param figures of these slots; 0 for all others
- * @param risks that only the keys and the servers themselves can tell
+ * @param figures key counts and sizes of these slots; 0 for all other slots
+ * @param risks risks that can only be found by querying the keys and the servers
  */
 public record MoveContents(SlotFigures figures, List<Risk> risks) {
     public static final MoveContents UNKNOWN = new MoveContents(SlotFigures.UNKNOWN, List.of());
@@ -17,7 +17,7 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
         risks = List.copyOf(risks);
     }
 
-    /** The cluster with these figures, where they were taken. */
+    /** Returns the picture with its key and byte figures replaced by these, where they were measured. */
     public ClusterPicture in(ClusterPicture picture) {
         SlotFigures known = picture.figures();
         return picture.with(

@@ -3,11 +3,11 @@ package org.clusterarium.model.preview;
 import org.clusterarium.model.deployment.DeploymentKind;
 
 /**
- * How fast slots move; the bottleneck counts. Defaults are from redis-server 7.0 on one machine; a runner that has measured better knows better.
+ * How fast slots move; the bottleneck counts. Defaults are from redis-server 7.0 on one machine; rates measured during a real move replace them.
  *
  * @param keysPerSecond of one pair of nodes
  * @param bytesPerSecond of one pair of nodes
- * @param millisPerSlot even if it is empty
+ * @param millisPerSlot fixed time per slot, even an empty one
  * @param allKeysPerSecond of all pairs together, infinite for no limit
  * @param isMeasured whether a move was seen on these servers; until then estimates are a range
  */
@@ -23,8 +23,8 @@ public record MoveRates(
     private static final MoveRates LAB = new MoveRates(60_000, 100e6, 3, Double.POSITIVE_INFINITY, false);
 
     /**
-     * Memory of strings that MIGRATE brings over, and of keys of many parts, which both ends have to take apart and put together. The slowest that
-     * was seen of redis-server 7.0 on two cores: strings 105 to 360, lists 290, sorted sets 100, sets and hashes 27 to 33 MB/s.
+     * MIGRATE throughput for strings, and for collections, which both ends must serialize and rebuild. The slowest that was seen of redis-server 7.0 on two cores:
+     * strings 105 to 360, lists 290, sorted sets 100, sets and hashes 27 to 33 MB/s.
      */
     private static final double STRING_BYTES_PER_MILLI = 100_000;
 
@@ -32,12 +32,12 @@ public record MoveRates(
 
     private static final int MIN_SLOTS = 100;
     private static final long MIN_MILLIS = 500;
-    /** The fixed time of every operation: asking before it, and waiting until all agree after it. */
+    /** The fixed overhead of every operation: the checks before it, and the wait until all nodes agree after it. */
     private static final long BEGINNING_AND_END_MILLIS = 300;
 
     private static final double MAX_FACTOR = 50;
 
-    /** Busy servers were seen to take so many times as long as idle ones. */
+    /** Measured slowdown factor of busy servers compared with idle ones. */
     private static final int SLOWER_WHEN_BUSY = 10;
 
     private static final long MIN_GUESS_MILLIS = 1_000;
@@ -56,10 +56,10 @@ public record MoveRates(
     }
 
     /**
-     * Returns the rates after a move was seen on these servers: faster or slower by as much as it was.
+     * Returns the rates scaled to match a move that was measured on these servers.
      *
-     * @param keys that it carried
-     * @param millis that it took; what is too short to tell changes nothing
+     * @param keys how many keys the move carried
+     * @param millis how long it took; a move that is too short to measure changes nothing
      */
     public MoveRates after(int slots, long keys, long millis) {
         double expected = slots * millisPerSlot + keys * 1_000 / keysPerSecond;
@@ -71,7 +71,7 @@ public record MoveRates(
                 keysPerSecond / factor, bytesPerSecond / factor, millisPerSlot * factor, allKeysPerSecond, true);
     }
 
-    /** Returns the rates if a person permits no more keys per second, of all moves together. */
+    /** Returns the rates with the user's limit of keys per second for all moves together. */
     public MoveRates limitedTo(long mostKeysPerSecond) {
         return new MoveRates(keysPerSecond, bytesPerSecond, millisPerSlot, mostKeysPerSecond, isMeasured);
     }
@@ -99,7 +99,7 @@ public record MoveRates(
             return leastMillis < mostMillis;
         }
 
-        /** Returns a copy that takes at least so long. */
+        /** Returns a copy whose bounds are at least {@code millis}. */
         public Estimate atLeast(long millis) {
             return new Estimate(Math.max(leastMillis, millis), Math.max(mostMillis, millis));
         }

@@ -31,10 +31,10 @@ import org.clusterarium.model.topology.SlotSet;
  * @param nodes of the cluster before or after, by id
  * @param movedKeys empty if keys were not counted
  * @param movedBytes empty if bytes were not measured
- * @param millis estimate of the moves on idle servers, with disjoint pairs of nodes beside each other; {@link #time()} is for people
+ * @param millis estimate of the moves on idle servers, with disjoint pairs of nodes running in parallel; show {@link #time()} to users
  * @param isMeasured whether the estimate follows from a move that was seen on these servers
  * @param checks those that apply to the plan, each with whether it had the facts that it needs
- * @param keysSeen whether the risks include what only a look at the keys can tell; also if no keys move
+ * @param keysSeen whether the risks include the results of inspecting the keys; also true if no keys move
  */
 public record PlanPreview(
         List<MovePreview> moves,
@@ -73,8 +73,10 @@ public record PlanPreview(
     }
 
     /**
+     * Previews a plan in which the servers may migrate some slots themselves.
+     *
      * @param picture the cluster to which the plan would be applied now
-     * @param byServers slots that the servers move by themselves: a limit for all keys together does not hold there
+     * @param byServers slots that the servers migrate themselves; the overall limit of keys per second does not apply to them
      */
     public static PlanPreview of(Plan plan, ClusterPicture picture, MoveRates rates, SlotSet byServers) {
         ClusterTopology after = Projection.after(picture.topology(), plan);
@@ -103,13 +105,13 @@ public record PlanPreview(
                 plan.moves().isEmpty());
     }
 
-    /** The memory that a move brings to its target, where that of its slots was not measured: a part of what the source uses. */
+    /** Estimates the bytes that a move brings to its target as a share of the source's used memory. Used if the slots were not measured. */
     static long estimatedBytes(ClusterPicture picture, SlotMove move) {
         return Math.round(
                 shareOfSource(picture, move) * picture.factsOf(move.source()).usedMemoryBytes());
     }
 
-    /** Which part of its keys the source gives away; until they are counted, as much as of its slots. */
+    /** The share of its keys that the source gives away. Until the keys are counted, its share of moved slots is used. */
     private static double shareOfSource(ClusterPicture picture, SlotMove move) {
         OptionalLong keys = sum(picture, Measure.KEYS, move.slots());
         long all = picture.factsOf(move.source()).keys();
@@ -123,7 +125,7 @@ public record PlanPreview(
     /**
      * Returns a copy with what a measurement of the keys has found.
      *
-     * @param contents may name big keys: of their slots it is known then why they are heavy
+     * @param contents may report big keys, which replace the heavy-slot risks of their slots
      */
     public PlanPreview with(MoveContents contents) {
         List<Risk> found = contents.risks();
@@ -143,7 +145,7 @@ public record PlanPreview(
         long waiting = found.stream()
                 .mapToLong(risk -> risk instanceof Risk.WaitsForReplicas waits ? waits.millis() : 0)
                 .sum();
-        // the bytes of slots are known from some of their keys, and these were not among them
+        // slot sizes are estimated from sampled keys, and the sample missed these big keys
         boolean isNews = movedBytes.isPresent() && movedBytes.getAsLong() < bytes;
         return new PlanPreview(
                 moves,
@@ -157,7 +159,7 @@ public record PlanPreview(
                 true);
     }
 
-    /** The look at the slots also asks both ends for their formats. */
+    /** Updates the checks of formats and key sizes. Inspecting the slots also queries the formats of source and target. */
     private Map<RiskCheck, Boolean> checksWith(MoveContents contents) {
         Map<RiskCheck, Boolean> all = new HashMap<>(checks);
         if (!moves.isEmpty()) {
@@ -194,7 +196,7 @@ public record PlanPreview(
         return busy.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
-    /** The nodes before and after a plan. What they hold follows from what they say of themselves, and from what the slots hold that move. */
+    /** Computes each node's state before and after a plan. Keys and memory come from the nodes' own reports, adjusted by the slots that move. */
     record ChangedNodes(ClusterPicture picture, ClusterTopology after, List<SlotMove> moves) {
         List<NodeChange> all() {
             Set<NodeId> ids = new TreeSet<>(picture.topology().byId().keySet());
@@ -262,8 +264,8 @@ public record PlanPreview(
      * A node as it is, or will be.
      *
      * @param master its master; empty for a master
-     * @param keys of a master; empty if it did not tell, or if the keys that move were not counted
-     * @param bytes memory that a master uses; empty as keys
+     * @param keys of a master; empty if it did not report them, or if the keys that move were not counted
+     * @param bytes memory that a master uses; empty in the same cases as {@code keys}
      */
     public record NodeState(Optional<NodeId> master, SlotSet slots, OptionalLong keys, OptionalLong bytes) {}
 }

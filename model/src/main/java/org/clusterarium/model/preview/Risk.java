@@ -20,7 +20,7 @@ public sealed interface Risk {
         return getClass().getAnnotation(Rated.class).value();
     }
 
-    /** The level of a kind that is always equally bad. */
+    /** Sets the level of a risk type whose level never varies. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
     @interface Rated {
@@ -46,9 +46,9 @@ public sealed interface Risk {
     record Placement(Finding finding) implements Risk {}
 
     /**
-     * What the deployment would not survive while servers are away that a person works on; it survives it now.
+     * A temporary weakness: a failure that the deployment survives now, but not while servers are down for maintenance.
      *
-     * @param host where they are, if all of that host are away; else empty
+     * @param host the host of these servers, if all its servers are down; else empty
      */
     @WireName("Meanwhile")
     @Rated(Level.MEDIUM)
@@ -58,7 +58,7 @@ public sealed interface Risk {
             findings = List.copyOf(findings);
         }
 
-        /** Whether never more than one of them is away, of which only its own shard takes notice. */
+        /** Whether only one node is down at a time, so that only its own shard is affected. */
         public boolean isOneByOne() {
             return host.isEmpty()
                     && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
@@ -75,8 +75,8 @@ public sealed interface Risk {
      *
      * @param key its name, cut if it is long
      * @param millis estimate of how long
-     * @param outlastsNodes whether that is longer than {@code cluster-node-timeout}: the others will take the source for dead, and a replica may
-     *     take over in the middle
+     * @param outlastsNodes whether that is longer than {@code cluster-node-timeout}: the other nodes will consider the source failed, and a replica may take over in
+     *     the middle
      */
     @WireName("BigKey")
     record BigKey(NodeId node, int slot, String key, long bytes, long millis, boolean outlastsNodes) implements Risk {
@@ -86,27 +86,27 @@ public sealed interface Risk {
         }
     }
 
-    /** Not all keys were looked at before: among the others there may be big ones. */
+    /** Not all keys were inspected, so there may be more big keys. */
     @WireName("KeysUnseen")
     @Rated(Level.LOW)
     record KeysUnseen(long seen, long all) implements Risk {}
 
     /**
-     * Slots with few keys travel by a slower way than the servers could take.
+     * Slots with few keys move by a slower method than the servers support, because the user lacks ACL permissions.
      *
-     * @param grant the command that gives this user the rights that are missing
+     * @param grant the command that gives this user the missing permissions
      */
     @WireName("SlowerWay")
     @Rated(Level.LOW)
     record SlowerWay(String grant) implements Risk {}
 
-    /** The servers move these slots by themselves: no pace holds, and a pause throws away what was sent of the part under way. */
+    /** The servers migrate these slots themselves: no rate limit applies, and a pause discards the progress of the current batch. */
     @WireName("ByServers")
     @Rated(Level.LOW)
     record ByServers(SlotSet slots) implements Risk {}
 
     /**
-     * Both have function libraries of the same names with other code, which the servers would replace if they moved the slots by themselves.
+     * Source and target have function libraries with the same names but different code, which the servers would replace if they moved the slots by themselves.
      *
      * @param libraries their names
      */
@@ -150,25 +150,25 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record NoVotes(NodeId replica) implements Risk {}
 
-    /** Outside a cluster, an old master that lives or comes back is not told that another has taken its place. */
+    /** Outside a cluster, an old master that is alive or comes back does not learn that it was replaced, so there are two masters. */
     @WireName("TwoMasters")
     @Rated(Level.HIGH)
     record TwoMasters(NodeId old, NodeId replica) implements Risk {}
 
     /**
-     * The node shall follow a master that runs a version whose data it may be unable to copy: then it is no replica of it.
+     * The node may be unable to replicate from its new master, because it may not be able to read the data of that master's version.
      *
-     * @param master a member that shall take over, or is the master already
+     * @param master the node that will take over, or is the master already
      */
     @WireName("CannotFollow")
     @Rated(Level.MEDIUM)
     record CannotFollow(NodeId node, String version, NodeId master, String versionOfMaster) implements Risk {}
 
     /**
-     * From this step on a server with the version of today cannot follow its master any more: there is no way back to it.
+     * From this step on, a server with the current version cannot replicate from its master, so the upgrade cannot be rolled back.
      *
      * @param step the first in which a server with the new version takes over
-     * @param newVersion empty if the plan is for any
+     * @param newVersion empty if the plan accepts any version
      */
     @WireName("WayBackCloses")
     @Rated(Level.LOW)
@@ -183,7 +183,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record ServerForgotten(String server, String master) implements Risk {}
 
-    /** The node has keys of its own, which give way to those of the master that it will follow. */
+    /** The node has keys of its own, which are dropped when it syncs with its new master. */
     @WireName("KeysDropped")
     @Rated(Level.HIGH)
     record KeysDropped(NodeId node, NodeId master, long keys) implements Risk {}
@@ -191,8 +191,8 @@ public sealed interface Risk {
     /**
      * The master refuses every write, because too few replicas are left for its {@code min-replicas-to-write}.
      *
-     * @param wanted how many it asks for
-     * @param passes whether that ends with the plan: a host is away for a while
+     * @param wanted how many replicas it requires
+     * @param passes whether this is temporary, because a host is only down during the plan
      */
     @WireName("WritesStop")
     @Rated(Level.HIGH)
@@ -203,7 +203,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record WritesNotPaused(NodeId master) implements Risk {}
 
-    /** What a new value of an option does to these nodes. */
+    /** The effect of a new configuration value on these nodes. */
     @WireName("Setting")
     record Setting(SettingEffect effect, String option, List<NodeId> nodes) implements Risk {
         public Setting {
@@ -236,7 +236,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysLeftBehind(NodeId node, SlotSet slots) implements Risk {}
 
-    /** The way back does not take this step back, or not wholly. */
+    /** Undo cannot revert this step, or only in part. */
     @WireName("Irreversible")
     @Rated(Level.LOW)
     record Irreversible(PlanStep step) implements Risk {}
@@ -252,9 +252,9 @@ public sealed interface Risk {
     record KeysStay(NodeId source, NodeId target) implements Risk {}
 
     /**
-     * The replica copies all data of its master anew: the master forks, and the replica is of no help meanwhile.
+     * The replica needs a full sync: the master forks, and the replica is unusable meanwhile.
      *
-     * @param bytes 0 where it was not measured
+     * @param bytes the amount of data; 0 if it was not measured
      */
     @WireName("FullCopy")
     @Rated(Level.LOW)

@@ -38,7 +38,7 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Looks for what can go wrong with a plan; the worst comes first. */
 final class RiskAssessor {
-    /** A slot with so many bytes, and so many times the average, holds a big key or very many. */
+    /** A slot counts as heavy from this size and this multiple of the average. It then holds a big key or very many keys. */
     private static final long HEAVY_BYTES = 64 << 20;
 
     private static final int HEAVY_TIMES_AVERAGE = 20;
@@ -90,7 +90,11 @@ final class RiskAssessor {
         return checks;
     }
 
-    /** @param nodes whose facts the check needs. A newcomer is empty, and has none */
+    /**
+     * Records that a check ran.
+     *
+     * @param nodes whose facts the check needs; a new node is empty and needs none
+     */
     private void ran(RiskCheck check, NodeId... nodes) {
         ran(
                 check,
@@ -109,7 +113,7 @@ final class RiskAssessor {
                         step instanceof PlanStep.Forget forget && forget.node().equals(node));
     }
 
-    /** What the check finds afterwards and did not find before. */
+    /** Reports the placement findings that the plan introduces. */
     private void assessPlacement() {
         Map<NodeId, String> hosts = new TreeMap<>();
         for (PlannedNode node : plan.nodes()) {
@@ -125,7 +129,7 @@ final class RiskAssessor {
         ran(RiskCheck.PLACEMENT);
     }
 
-    /** The finding as one about a shard: a failover within it is no news. */
+    /** Identifies a finding by its shard, so that a failover within the shard does not make it count as new. */
     private Object ofShard(Finding finding) {
         return switch (finding) {
             case PlacementFinding.MasterWithoutReplica(var master) -> List.of(finding.getClass(), shard(master));
@@ -178,7 +182,7 @@ final class RiskAssessor {
             incoming.merge(move.target(), bytes, Long::sum);
             incoming.merge(move.source(), -bytes, Long::sum);
             ran(RiskCheck.MEMORY, move.source(), move.target());
-            // only a look at the slots themselves tells
+            // these checks need an inspection of the slots
             ran(RiskCheck.FORMATS, false);
             ran(RiskCheck.KEY_SIZES, false);
         }
@@ -212,7 +216,7 @@ final class RiskAssessor {
         risks.addAll(found.subList(0, Math.min(found.size(), MAX_HEAVY_SLOTS)));
     }
 
-    /** Risks of single kinds of steps, beside those that follow from what the plan changes. */
+    /** Assesses the risks specific to one kind of step, in addition to those of the plan's overall result. */
     private void assessStep(PlanStep step) {
         switch (step) {
             case PlanStep.Failover failover -> assess(failover);
@@ -238,7 +242,7 @@ final class RiskAssessor {
         }
     }
 
-    /** Keys that have reached a newer server have its format. */
+    /** Reports a move that cannot be undone, because the source cannot read keys in the format of the newer target. */
     private void assess(PlanStep.MoveSlots moved) {
         String source = picture.factsOf(moved.move().source()).version();
         String target = picture.factsOf(moved.move().target()).version();
@@ -247,7 +251,7 @@ final class RiskAssessor {
         }
     }
 
-    /** If the version is unknown, the step reports a pause that the master refuses. */
+    /** Reports a master that is too old to pause writes. If its version is unknown, the step itself reports a refused pause. */
     private void assessPause(SentinelStep.FailOver failover) {
         ReportedVersion.named(picture.factsOf(failover.master()).version())
                 .filter(version -> failover.mode() == FailoverMode.ORDERLY && !version.isAtLeast(6, 2))
@@ -280,7 +284,7 @@ final class RiskAssessor {
         ServerState master = picture.facts().get(failover.master());
         ServerState replica = picture.facts().get(failover.replica());
         ran(RiskCheck.LAG, failover.master(), failover.replica());
-        // in a later step the two may have changed places: how far they are apart then is unknown
+        // in a later step the two may have swapped roles: their lag is unknown then
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
                 && master != null
@@ -342,7 +346,7 @@ final class RiskAssessor {
         }
     }
 
-    /** Slots of a dead node that go to others without their keys. */
+    /** Reports slots of a failed node that go to another node without their keys. */
     private void assess(PlanStep.ClaimSlots claim) {
         for (ClusterNode node : picture.topology().nodes()) {
             SlotSet taken =

@@ -16,9 +16,9 @@ public enum SettingEffect {
     MEMORY_TIGHT(Risk.Level.MEDIUM),
     /** The node may delete keys from now on. */
     EVICTION(Risk.Level.MEDIUM),
-    /** The master has fewer replicas than it would ask for. */
+    /** The master has fewer replicas than the new {@code min-replicas-to-write} requires. */
     TOO_FEW_REPLICAS(Risk.Level.HIGH),
-    /** The shard has just as many replicas as it would ask for. */
+    /** The shard has no more replicas than the new {@code min-replicas-to-write} requires. */
     NO_SPARE_REPLICA(Risk.Level.MEDIUM),
     /** The node has no complete append-only file until its first rewrite has ended. */
     AOF_STARTS(Risk.Level.MEDIUM),
@@ -48,7 +48,7 @@ public enum SettingEffect {
     REPLICATION_BUFFER(Risk.Level.MEDIUM),
     /** The cluster bus does not move with the address. */
     BUS_STAYS(Risk.Level.HIGH),
-    /** The node tells others an address at which it may not listen. */
+    /** The node announces an address at which it may not listen. */
     ADDRESS_ANNOUNCED(Risk.Level.HIGH),
     /** Clients, replicas and Sentinels know the old address. */
     ADDRESS_CHANGES(Risk.Level.HIGH);

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeId;
 final class SettingRisks {
     private static final String NO_EVICTION = "noeviction";
 
-    /** A fork for a snapshot can stop a large server for so long. */
+    /** A fork for a snapshot can pause a large server for this long. */
     private static final long TYPICAL_PAUSE_MILLIS = 1_000;
 
     private final Plan plan;
@@ -140,7 +140,7 @@ final class SettingRisks {
         return picture.factsOf(node.id()).isBefore7();
     }
 
-    /** A cache lives at its limit, so a limit that rises is no harm. */
+    /** The effect of a new {@code maxmemory}. A cache normally runs at its limit, so raising the limit is harmless. */
     private Optional<SettingEffect> memory(ClusterNode node, long limit) {
         ServerState facts = picture.factsOf(node.id());
         if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
@@ -196,7 +196,7 @@ final class SettingRisks {
                 : when(millis < TYPICAL_PAUSE_MILLIS, SettingEffect.TIMEOUT_SHORT);
     }
 
-    /** Since Redis 6.0, both links to each other node count. */
+    /** The effect of a new {@code maxclients}. Since Redis 6.0, both bus links to each other node count towards it. */
     private Optional<SettingEffect> connections(ClusterNode node, long limit, boolean isLower) {
         ClusterTopology topology = picture.topology();
         long own = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)

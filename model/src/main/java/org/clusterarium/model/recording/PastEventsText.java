@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.PastEvents;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Events as lines that can be added to a file one after the other, so that each stands for itself. */
+/** Writes and reads events as self-contained text lines that can be appended to a file. */
 public final class PastEventsText {
     private static final RecordCodec<TraceEvent> EVENTS = new RecordCodec<>(TraceEvent.class);
     private static final String NODE = "at";
@@ -27,7 +27,7 @@ public final class PastEventsText {
 
     private PastEventsText() {}
 
-    /** The lines of some events, after those of nodes that have another address than before, or none yet. */
+    /** Formats the events as lines, preceded by a line for each node whose address is new or has changed. */
     public static String write(List<TraceEvent> events, Map<NodeId, NodeAddress> moved) {
         StringBuilder text = new StringBuilder();
         LineWriter lines = new LineWriter(text, false);
@@ -44,7 +44,7 @@ public final class PastEventsText {
         return text.toString();
     }
 
-    /** Reads such lines. Unreadable lines, as from a later version or after a crash, are left out. */
+    /** Parses lines made by {@link #write}. Unreadable lines, as from a later version or after a crash, are left out. */
     public static PastEvents read(List<String> lines) {
         List<TraceEvent> events = new ArrayList<>();
         Map<NodeId, NodeAddress> addresses = new HashMap<>();
@@ -59,7 +59,7 @@ public final class PastEventsText {
                     events.add(EVENTS.read(in));
                 }
             } catch (MalformedTextException unreadable) {
-                // the others are still worth reading
+                // skip this line and read the rest
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

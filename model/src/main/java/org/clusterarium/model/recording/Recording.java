@@ -8,8 +8,7 @@ import org.clusterarium.model.trace.TimelineBudget;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * A piece of a timeline that can be kept in a file and played again. It holds what nodes say of themselves and to each other, never what
- * clients store, and no password.
+ * A piece of a timeline that can be kept in a file and played again. It holds node states and bus messages, but never client data or passwords.
  *
  * @param deployment name of what was recorded
  * @param fromMicros first moment
@@ -39,7 +38,7 @@ public record Recording(
         }
     }
 
-    /** What a timeline knows of the time from one moment to another, both included. */
+    /** Records the part of a timeline between two moments, both included. */
     public static Recording of(String deployment, Timeline timeline, long fromMicros, long toMicros) {
         long end = toMicros == Long.MAX_VALUE ? toMicros : toMicros + 1;
         long first = Math.min(fromMicros, timeline.snapshotAt(fromMicros).timeMicros());
@@ -52,7 +51,7 @@ public record Recording(
                 timeline.traffic(fromMicros, end));
     }
 
-    /** A timeline that holds all of it. */
+    /** Returns a timeline that holds the whole recording. */
     public Timeline timeline() {
         TimelineBudget budget = new TimelineBudget(
                 Math.max(1, traffic.size()),

@@ -17,12 +17,12 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Recordings as files: of how the cluster looks they have what changed since the snapshot before. Bus connections are left out. */
+/** Writes and reads recording files. Topologies are stored as changes from the previous snapshot. Bus connections are left out. */
 public final class RecordingCodec {
     static final RecordFile<Saved> FILE =
             new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000));
 
-    /** In all snapshots together: a small file can describe so many changes that they fill the memory. */
+    /** Limit of nodes in all snapshots together: a small file could describe enough changes to fill the memory. */
     private static final long MAX_NODES = 50_000_000;
 
     /** A {@link Recording} as it is written. */
@@ -35,18 +35,18 @@ public final class RecordingCodec {
             List<TraceEvent.BusTraffic> traffic) {}
 
     /**
-     * A snapshot.
+     * A snapshot as it is stored, relative to the previous one.
      *
-     * @param rest what else it has
-     * @param observers whose own views it has
-     * @param views of those that see something new
+     * @param rest the snapshot without its topology and views
+     * @param observers the nodes whose own views the snapshot has
+     * @param views the changes of those views that differ from the previous snapshot
      */
     public record Moment(DeploymentSnapshot rest, Change topology, List<NodeId> observers, Map<NodeId, Change> views) {}
 
     /**
-     * What a view describes otherwise than before.
+     * The difference between a topology and its previous version.
      *
-     * @param gone what it describes no more
+     * @param gone the nodes that were removed
      */
     public record Change(Shape shape, List<NodeId> gone, List<ClusterNode> seen) {
         static Change of(ClusterTopology before, ClusterTopology now) {

@@ -16,11 +16,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelNews;
 
 /**
- * Compares the clocks of servers: what one writes when it sends a message, and another when it gets it, happened at nearly the same time. Time zones that the logs do not name show up in the same
- * way.
+ * Estimates clock offsets between servers by comparing when one logs sending a message and another logs receiving it. This also reveals time zones that the logs do
+ * not name.
  */
 final class ClockComparison {
-    /** Clocks that differ less are taken for equal: messages travel and wait for so long. */
+    /** Clocks that differ by less count as equal, because messages can be delayed this long. */
     private static final long TOLERANCE_MICROS = 100_000;
     /** A Sentinel names its connection after the first eight digits of its id. */
     private static final Pattern SENTINEL_CLIENT = Pattern.compile(" name=sentinel-([0-9a-f]{8})-cmd");
@@ -29,7 +29,7 @@ final class ClockComparison {
 
     private ClockComparison() {}
 
-    /** Something that several servers write down at the same time. */
+    /** Identifies a message that both its sender and its receivers log. */
     private record Mark(String what, boolean isFirst) {
         static final Mark NONE = new Mark("", false);
     }
@@ -86,7 +86,7 @@ final class ClockComparison {
         };
     }
 
-    /** What happened several times is only compared if nothing of it is missing. */
+    /** Records the time differences between sending and receiving. A repeated message counts only if both sides logged it equally often. */
     private void compare(LoggedServer sender, List<Long> sent, LoggedServer receiver, List<Long> heard) {
         if (sender != receiver && sent.size() == heard.size()) {
             for (int i = 0; i < sent.size(); i++) {
@@ -138,7 +138,7 @@ final class ClockComparison {
         return Math.abs(differenceMicros) < TOLERANCE_MICROS ? 0 : differenceMicros;
     }
 
-    /** The clock of most servers is right, and above all of those that say what their zone is. */
+    /** The reference offset: the median of the servers with a known time zone, or of all servers if there are none. */
     private static long usual(Map<LoggedServer, Long> group) {
         boolean isAnySure = group.keySet().stream().anyMatch(server -> server.isUniversal);
         List<Long> sure = group.entrySet().stream()

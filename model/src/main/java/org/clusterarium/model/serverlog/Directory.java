@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelNews;
 
-/** Who is who: servers call each other by id, and by address when they copy data. */
+/** Maps logged servers to node ids and addresses. Logs refer to other servers by id, but by address for replication. */
 final class Directory {
     private final Map<LoggedServer, NodeId> ids = new HashMap<>();
     private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
@@ -100,7 +100,7 @@ final class Directory {
         return ids.containsValue(id);
     }
 
-    /** The node at an address; empty if nothing says who is there. */
+    /** The node at an address; empty if unknown. */
     Optional<NodeId> at(String text) {
         return address(text).flatMap(address -> {
             NodeId known = byAddress.get(address.hostAndPort());

@@ -31,10 +31,10 @@ public final class LogFile {
     private long lines;
     private long written;
 
-    /** Where lines come from that belong together. */
+    /** Identifies a process in the logs by file, host or container, and process id. */
     record Source(String file, String place, int process) {}
 
-    /** The lines of a process that matter. */
+    /** The relevant log lines of one process. */
     static final class Process {
         final Source source;
         final List<Remark> remarks = new ArrayList<>();
@@ -59,7 +59,11 @@ public final class LogFile {
         }
     }
 
-    /** @param zone of the servers that do not write theirs */
+    /**
+     * Creates an empty log file.
+     *
+     * @param zone the time zone of servers that do not log theirs
+     */
     public LogFile(String name, ZoneId zone) {
         this.name = name;
         this.unrotated = ROTATED.matcher(name).replaceFirst("");
@@ -108,7 +112,7 @@ public final class LogFile {
         return written;
     }
 
-    /** Whether nothing in it is of use. */
+    /** Whether the file has neither server log lines nor CLUSTER NODES lines. */
     public boolean isForeign() {
         return written == 0 && nodes.isEmpty();
     }

@@ -2,7 +2,7 @@ package org.clusterarium.model.serverlog;
 
 import java.util.List;
 
-/** Something that logs do not tell, or that had to be corrected. Servers are named by address, or by file where the address is unknown. */
+/** Information that is missing from the logs, or had to be corrected. Servers are named by address, or by file where the address is unknown. */
 public sealed interface LogGap {
     /** These nodes are mentioned, but their logs are missing: what only they know stays unknown. */
     record NoLog(List<String> servers) implements LogGap {
@@ -11,7 +11,7 @@ public sealed interface LogGap {
         }
     }
 
-    /** Nothing says who owns which slots. */
+    /** The files do not show which nodes own which slots. */
     record NoSlots() implements LogGap {}
 
     /** Times of these servers were read in a zone that their logs do not confirm. */

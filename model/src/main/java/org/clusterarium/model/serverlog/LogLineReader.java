@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds what a server wrote in the lines of a log file: {@code <pid>:<role> <time> <level> <message>}, or {@code logfmt} of Valkey. Before it may stand what journald,
- * syslog, Docker or kubectl add. Not thread-safe.
+ * Parses server log lines: {@code <pid>:<role> <time> <level> <message>}, or {@code logfmt} of Valkey. A line may have a prefix from journald, syslog, Docker or
+ * kubectl. Not thread-safe.
  */
 final class LogLineReader {
     private static final String ROLES = "MSXC";
@@ -20,7 +20,7 @@ final class LogLineReader {
     private final WrittenTime time = new WrittenTime();
     private final Map<String, String> places = new HashMap<>();
 
-    /** The line; empty if no server wrote it. */
+    /** Parses a line; empty if it is not a server log line. */
     Optional<LogLine> read(String line) {
         int limit = Math.min(line.length(), LONGEST_PREFIX);
         for (int colon = line.indexOf(':'); colon > 0 && colon < limit; colon = line.indexOf(':', colon + 1)) {
@@ -83,7 +83,7 @@ final class LogLineReader {
         return new LogLine(place, process, role, micros, isUniversal, message);
     }
 
-    /** Where a log collector wrote the time, as in {@code 2026-12-22T17:06:03Z}; the end of what it wrote if it did not. */
+    /** The index of a log collector's timestamp, such as {@code 2026-12-22T17:06:03Z}, in the prefix; {@code end} if there is none. */
     private static int collectedAt(String line, int end) {
         for (int at = 0; at < end; at = line.indexOf(' ', at) + 1) {
             if (isDigit(line, at) && at + 10 < end && line.charAt(at + 10) == 'T') {
@@ -103,7 +103,7 @@ final class LogLineReader {
         return places.computeIfAbsent(prefix, LogLineReader::names);
     }
 
-    /** Without the time of syslog, the stream, and the number of the process. */
+    /** Reduces a prefix to its host or container names by removing the syslog time, the stream and the process id. */
     private static String names(String prefix) {
         return prefix.replaceAll("\\b[A-Z][a-z]{2} +\\d{1,2} \\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?\\b", " ")
                 .replaceAll("\\S+\\[\\d+]:", " ")

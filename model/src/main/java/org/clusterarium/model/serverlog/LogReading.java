@@ -44,7 +44,7 @@ public final class LogReading {
     }
 
     /**
-     * What the files tell.
+     * Reconstructs a recording from the files and lists the gaps in them.
      *
      * @param name of the recording
      * @throws IllegalArgumentException if no server wrote a line of them
@@ -84,7 +84,7 @@ public final class LogReading {
         return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
     }
 
-    /** It is not known when the nodes were described: a promoted replica has its slots from the master before it. */
+    /** The slot owners at the start of the logs. The time of the CLUSTER NODES reply is unknown, so promotions are traced back to the former masters. */
     private Map<NodeId, SlotSet> firstOwners(List<TraceEvent> events) {
         Map<NodeId, SlotSet> owners = new TreeMap<>();
         described.masters().forEach(node -> owners.put(node.id(), node.slots()));
@@ -105,7 +105,7 @@ public final class LogReading {
         return server.toMicros() - ahead.getOrDefault(server, 0L);
     }
 
-    /** As they were when the first line was written. */
+    /** The members as they were when the first line was written. */
     private Map<NodeId, Member> members() {
         Map<NodeId, Member> members = new TreeMap<>();
         for (ClusterNode node : described.nodes()) {
@@ -141,7 +141,7 @@ public final class LogReading {
         return Optional.empty();
     }
 
-    /** Says what is missing in the logs of a deployment. */
+    /** Finds what is missing in the logs of a deployment. */
     static final class GapFinder {
         private final Directory directory;
         private final List<LoggedServer> servers;
@@ -168,7 +168,7 @@ public final class LogReading {
          * All gaps.
          *
          * @param last how the deployment looked in the end
-         * @param ahead of the clocks that could be compared
+         * @param ahead offsets in microseconds of the clocks that could be compared
          */
         List<LogGap> find(DeploymentSnapshot last, Map<LoggedServer, Long> ahead) {
             List<LogGap> gaps = new ArrayList<>();
@@ -208,7 +208,7 @@ public final class LogReading {
         static List<LoggedServer> find(List<LogFile> files) {
             List<LoggedServer.Run> runs = runs(files);
             List<LoggedServer> servers = new ArrayList<>();
-            // who says who it is comes first; the others may be the same in other files
+            // runs with a known id come first; the other runs may belong to the same servers
             for (boolean isNamed : new boolean[] {true, false}) {
                 for (LoggedServer.Run run : runs) {
                     if ((run.id() != null) == isNamed) {
@@ -249,7 +249,7 @@ public final class LogReading {
             return runs;
         }
 
-        /** Rotation cuts the log of one process into several files. */
+        /** Merges the parts of one process's log, which rotation has cut into several files. */
         private static LogFile.Process merged(List<LogFile.Process> parts) {
             parts.sort(Comparator.comparingLong(part -> part.fromMicros));
             LogFile.Process first = parts.getFirst();
@@ -263,7 +263,7 @@ public final class LogReading {
             return first;
         }
 
-        /** In containers each process has the number 1. */
+        /** Splits a process's log into runs at each start. In containers the process id is always 1, so it does not reveal a restart. */
         private static void split(LogFile.Process process, List<LoggedServer.Run> runs) {
             int begin = 0;
             long from = process.fromMicros;

@@ -11,7 +11,7 @@ import org.clusterarium.model.serverlog.Silence.Statement;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Goes through what all servers said, in order of time, and notes what happened and how the deployment looked after it. */
+/** Replays the log entries of all servers in time order, and derives events and snapshots of the deployment from them. */
 final class LogReplay {
     private final Directory directory;
     private final Map<NodeId, Member> members;
@@ -19,7 +19,11 @@ final class LogReplay {
     private final List<TraceEvent> events = new ArrayList<>();
     private final Map<NodeId, Long> elections = new TreeMap<>();
 
-    /** @param members at the beginning */
+    /**
+     * Creates a replay.
+     *
+     * @param members the nodes in their initial state
+     */
     LogReplay(Directory directory, Map<NodeId, Member> members, MomentMaker moments) {
         this.directory = directory;
         this.members = members;
@@ -143,7 +147,7 @@ final class LogReplay {
         }
     }
 
-    /** Others tell it later than the replica itself, whose log may be missing. */
+    /** Takes a replica's new master from another node's log. Used only if the replica's own log, which would show it earlier, is missing. */
     private void hearOfReplica(Statement one) {
         Member replica = member(new NodeId(one.remark().subject()));
         if (!directory.hasLog(replica.id)) {

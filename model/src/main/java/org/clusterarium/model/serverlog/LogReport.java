@@ -4,11 +4,11 @@ import java.util.List;
 import org.clusterarium.model.recording.Recording;
 
 /**
- * What server logs tell.
+ * The result of reading server logs.
  *
- * @param recording of all that happened, to be watched like any other
- * @param servers whose logs were read, by address or file
- * @param gaps what they do not tell
+ * @param recording what happened; it can be played like any other recording
+ * @param servers the servers whose logs were read, by address or file
+ * @param gaps what the logs do not show
  */
 public record LogReport(Recording recording, List<String> servers, List<LogGap> gaps) {
     public LogReport {

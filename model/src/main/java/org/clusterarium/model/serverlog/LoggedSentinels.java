@@ -25,8 +25,8 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Sentinels as far as their logs tell them, to simulate a failover again. The logs name the master, the quorum and the Sentinels. All else has the default
- * of Redis, so this is no observation.
+ * Reconstructs Sentinels from their logs, to simulate a failover again. The logs name the master, the quorum and the Sentinels. All other settings are Redis
+ * defaults, not observed values.
  */
 public final class LoggedSentinels {
     private static final Pattern VERDICT = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
@@ -41,7 +41,7 @@ public final class LoggedSentinels {
      * The deployment just before a failure, with the Sentinels that then agreed on it.
      *
      * @param timeline made of logs
-     * @param downAfterMillis which logs do not name
+     * @param downAfterMillis the Sentinels' {@code down-after-milliseconds}, which logs do not contain
      * @return empty if no Sentinel wrote such an agreement, or fewer Sentinels are known than the quorum needs
      */
     public static Optional<DeploymentSnapshot> before(Timeline timeline, long failureMicros, long downAfterMillis) {
@@ -90,7 +90,7 @@ public final class LoggedSentinels {
         return all;
     }
 
-    /** Rotated logs may lack the ids and addresses. Sentinels that are known by their logs only get hosts of their own. */
+    /** All Sentinels with their addresses. Rotated logs may lack ids and addresses; a Sentinel known only from its own log gets a made-up host. */
     private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
         Map<NodeId, NodeAddress> all = addresses(timeline);
         List<NodeId> writers = said(timeline, Long.MIN_VALUE)

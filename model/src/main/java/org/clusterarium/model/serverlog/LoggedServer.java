@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class LoggedServer {
     final Set<String> files = new TreeSet<>();
     final List<Run> runs = new ArrayList<>();
-    /** As it calls itself; null if no line says it. */
+    /** Its own id from the log; null if no line has it. */
     @Nullable
     String id;
 
@@ -22,7 +22,7 @@ final class LoggedServer {
     int port;
     boolean isUniversal = true;
 
-    /** From one start of the process to the next. */
+    /** One run of the server process, from one start to the next. */
     static final class Run {
         final LogFile.Source source;
         final List<Remark> remarks;
@@ -95,12 +95,12 @@ final class LoggedServer {
                 && (id == null || run.id() == null || id.equals(run.id()));
     }
 
-    /** What tells it from the other logs: its place, or the names of its files. */
+    /** A name that distinguishes this server's log: its host or container, or else the names of its files. */
     String name() {
         return place.isEmpty() ? String.join(", ", files) : place;
     }
 
-    /** Some words only nodes of a cluster write. */
+    /** Whether the log shows cluster mode, or has lines that only cluster nodes write. */
     boolean isInCluster() {
         return mode.equals("cluster")
                 || remarks().stream().map(Remark::kind).anyMatch(kind -> switch (kind) {
@@ -113,7 +113,7 @@ final class LoggedServer {
         return mode.equals("sentinel") || runs.getFirst().firstRole == 'X';
     }
 
-    /** All that it said, in order of its clock. */
+    /** All its relevant log lines, ordered by its own clock. */
     List<Remark> remarks() {
         return runs.stream().flatMap(run -> run.remarks.stream()).toList();
     }

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What the logs have said of a node up to a moment. */
+/** The state of a node at one moment, as reconstructed from the logs. */
 final class Member {
     final NodeId id;
     final NodeAddress address;
@@ -22,9 +22,9 @@ final class Member {
     boolean isSuspected;
     boolean hasFailed;
     boolean isSilent;
-    /** Whether it calls the cluster down, and so refuses commands. */
+    /** Whether it reports the cluster state as fail, and so refuses commands. */
     boolean isRefusing;
-    /** Who has taken its place since it was a master. */
+    /** The node that replaced it as master, if any. */
     Optional<NodeId> successor = Optional.empty();
 
     long epoch;
@@ -37,7 +37,7 @@ final class Member {
         this.address = address;
     }
 
-    /** It becomes a replica; returns whether that is new. */
+    /** Makes it a replica of the master; returns whether that is a change. */
     boolean follow(NodeId newMaster) {
         boolean isNew = !isReplica || !master.equals(Optional.of(newMaster));
         isReplica = true;
@@ -47,7 +47,7 @@ final class Member {
         return isNew;
     }
 
-    /** It becomes a master, in the place of the former one if that is known. */
+    /** Makes it a master. It takes over the slots of the former master, if that is known. */
     void lead(Optional<Member> former) {
         isReplica = false;
         master = Optional.empty();
@@ -59,12 +59,12 @@ final class Member {
         });
     }
 
-    /** Whether it has a say when others fail. */
+    /** Whether it votes on the failure of other nodes. */
     boolean isVoting() {
         return !isReplica && successor.isEmpty();
     }
 
-    /** Slots that it would answer for. */
+    /** The slots that it serves; none while it is down, suspected or refusing commands. */
     SlotSet covered() {
         return isSilent || isSuspected || hasFailed || isRefusing ? SlotSet.EMPTY : slots;
     }
@@ -77,7 +77,11 @@ final class Member {
         return syncMicros == 0 ? 0 : micros - syncMicros;
     }
 
-    /** @param hasSlots whether it is known who owns which; otherwise a master that was replaced would look like one that serves clients */
+    /**
+     * Describes it as a cluster node.
+     *
+     * @param hasSlots whether slot owners are known; if not, a replaced master is shown as a replica, so that it does not seem to serve clients
+     */
     ClusterNode node(boolean hasSlots) {
         Set<NodeFlag> flags = EnumSet.of(isReplica ? NodeFlag.REPLICA : NodeFlag.MASTER);
         if (hasFailed) {
@@ -89,7 +93,7 @@ final class Member {
         return hasSlots || successor.isEmpty() ? node : node.asReplicaOf(successor.get());
     }
 
-    /** Logs have none of the figures. */
+    /** Its status, without metrics: logs contain none. */
     NodeStatus status() {
         return new NodeStatus(
                 id,

@@ -21,9 +21,9 @@ import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Makes snapshots of what the logs have told so far, one whenever that has changed. */
+/** Builds a snapshot each time the state reconstructed from the logs changes. */
 final class MomentMaker {
-    /** Nodes change their minds about the cluster one after the other. Changes that follow each other so closely count as one. */
+    /** Nodes change their cluster state one after the other. Changes within this interval count as one. */
     private static final long BURST_MICROS = 50_000;
 
     private final Shape shape;
@@ -39,7 +39,7 @@ final class MomentMaker {
         return all;
     }
 
-    /** When the number of slots that answer changed; nothing where it is not known who owns which. */
+    /** Events for the changes in the number of served slots; none if slot owners are unknown. */
     List<TraceEvent> coverage() {
         List<TraceEvent> changes = new ArrayList<>();
         int before = all.getFirst().health().coveredSlots().size();

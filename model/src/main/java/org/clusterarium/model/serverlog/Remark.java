@@ -1,7 +1,7 @@
 package org.clusterarium.model.serverlog;
 
 /**
- * One line of a log that matters; {@link RemarkKind} says what its parts mean. Unused ones are empty or 0.
+ * A parsed log line that is relevant to failovers; {@link RemarkKind} says what its parts mean. Unused ones are empty or 0.
  *
  * @param role of the process when it wrote it, as in {@link LogLine}
  * @param micros when the server wrote it, by its own clock

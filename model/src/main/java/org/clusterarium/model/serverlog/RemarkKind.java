@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What servers write into their logs that matters for a failover, as Redis 7.0 to 8.6 and Valkey 8.1 to 9.1 word it ({@code cluster.c}, {@code cluster_legacy.c},
+ * The kinds of log messages that are relevant to failovers, as Redis 7.0 to 8.6 and Valkey 8.1 to 9.1 word them ({@code cluster.c}, {@code cluster_legacy.c},
  * {@code replication.c}, {@code server.c}). The groups of each pattern become the parts of a {@link Remark}.
  */
 enum RemarkKind {
@@ -31,12 +31,12 @@ enum RemarkKind {
     /** The process crashes. */
     CRASHED("", "\\S+ \\S+ crashed by signal: .*"),
     CLUSTER_STATE("Cluster state changed: ", "(?<subject>ok|fail)"),
-    /** It suspects {@code subject}: PFAIL. Redis tells it only with {@code loglevel debug}. */
+    /** The node suspects {@code subject}: PFAIL. Redis logs this only with {@code loglevel debug}. */
     SUSPECTS("NODE ", "ID1 possibly failing\\."),
     SUSPECTS_TOO("*** NODE ", "ID1 possibly failing"),
-    /** It found that enough masters suspect {@code subject}. */
+    /** The node marks {@code subject} as FAIL, because enough masters suspect it. */
     AGREED("Marking node ", "ID1 as failing \\(quorum reached\\)\\."),
-    /** {@code other} told that {@code subject} has failed. */
+    /** The node received a FAIL message about {@code subject} from {@code other}. */
     TOLD("FAIL message received from ", "ID2 about ID1"),
     CLEARED("Clear FAIL state for node ", "ID1 ?:.*"),
     /** It will ask for votes in {@code number} ms; its rank is {@code subject}. */
@@ -48,15 +48,15 @@ enum RemarkKind {
     WON("Failover election won: ", ".*"),
     /** It has epoch {@code number} after a failover. */
     EPOCH("configEpoch set to ", "(?<number>\\d+) after successful failover"),
-    /** It follows the node {@code subject} because others say so. */
+    /** The node becomes a replica of {@code subject} because it detected a configuration change. */
     FOLLOWS("Configuration change detected. Reconfiguring myself as a replica of ", "(?:node )?ID1.*"),
     /** The node {@code subject} replicates {@code other}. */
     REPLICATES("Node ", "ID1 is now a replica of node ID2 in shard .*"),
-    /** It follows the server at {@code subject} because a client told it to; {@code other} is its own address, then more about the client. */
+    /** A client made the server a replica of the server at {@code subject}; {@code other} is its own address, then client details. */
     TOLD_TO_FOLLOW("REPLICAOF ", "(?<subject>\\S+) enabled \\(user request from '.* laddr=(?<other>.*)"),
-    /** It is a master because a client told it to; {@code other} as before. */
+    /** A client made the server a master; {@code other} is its own address, then client details. */
     TOLD_TO_LEAD("", "(?:MASTER|PRIMARY) MODE enabled \\(user request from '.* laddr=(?<other>.*)"),
-    /** It copies from the server at {@code subject}. */
+    /** The replica connects to its master at {@code subject}. */
     CONNECTS("Connecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+)"),
     RECONNECTS("Reconnecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+).*"),
     MASTER_LOST("Connection with ", "(?:master|primary) lost\\."),
@@ -67,7 +67,7 @@ enum RemarkKind {
     SYNC_BEGINS("", "(?:MASTER|PRIMARY) <-> REPLICA sync started"),
     SYNCED_FULLY("", "(?:MASTER|PRIMARY) <-> REPLICA sync: Finished with success"),
     SYNCED_PARTIALLY("Successful partial resynchronization with ", ".*"),
-    /** Its replica is at {@code subject}. */
+    /** A replica at {@code subject} asks for synchronization. */
     ASKED("Replica ", "(?<subject>\\S+:\\d+) asks for synchronization"),
     /** A Sentinel's event {@code subject} with the text {@code other}. */
     EVENT("", "(?<subject>[+-][a-z][a-z0-9-]*) ?(?<other>.*)");
@@ -77,7 +77,7 @@ enum RemarkKind {
 
     private static final Map<Character, List<RemarkKind>> BY_FIRST = new HashMap<>();
 
-    /** Texts that begin with one of several words. */
+    /** The possible first characters of the messages that have no fixed prefix. */
     private static final Map<RemarkKind, String> FIRST = Map.of(
             STARTING, "o",
             VERSION, "RV",
@@ -112,7 +112,7 @@ enum RemarkKind {
         hasNumber = pattern.contains("<number>");
     }
 
-    /** What a line says; empty if it does not matter. */
+    /** Parses a log line; empty if it is not relevant. */
     static Optional<Remark> read(LogLine line) {
         String message = line.message();
         if (message.isEmpty()) {

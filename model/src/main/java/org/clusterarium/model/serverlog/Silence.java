@@ -10,22 +10,22 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelNews;
 
 /**
- * When a server did not answer, as far as logs tell it.
+ * The start or end of a period in which a server did not reply, as inferred from logs.
  *
- * @param isOver whether it answers again from then on; otherwise it does not answer any more
+ * @param isOver true if the server replies again from this time on, false if it stops replying
  */
 record Silence(long micros, NodeId node, boolean isOver) {
     /**
-     * All of them. Who is killed writes nothing: then the loss of the connections to its replicas or its master tells the time, if it did not come back before it was held for
-     * failed or started again.
+     * Finds all silences. A killed server logs nothing, so its lost replication links give the time. They count only if it was marked as failed or restarted before
+     * it reconnected.
      *
-     * @param said by all servers, in order of time
+     * @param said the statements of all servers, in order of time
      */
     static List<Silence> of(List<Statement> said, Directory directory) {
         return new Finder(directory).find(said);
     }
 
-    /** A remark and who made it, by the common clock. */
+    /** A log remark with the node that wrote it. Its time is corrected for clock offsets. */
     record Statement(NodeId by, Remark remark) {
         static final Comparator<Statement> IN_TIME =
                 Comparator.comparingLong(one -> one.remark().micros());
@@ -35,7 +35,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
         }
     }
 
-    /** Goes through what was said. */
+    /** Scans the statements for the times at which servers went down and came back. */
     private static final class Finder {
         private final Directory directory;
         private final Map<NodeId, NodeId> masters = new HashMap<>();
@@ -80,7 +80,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
             return found;
         }
 
-        /** The server that a Sentinel has given up. */
+        /** The server that a Sentinel's {@code +sdown} event is about; empty for other events, or if it is a Sentinel. */
         private Optional<NodeId> suspected(Remark event) {
             return Optional.of(event)
                     .filter(said -> said.subject().equals("+sdown"))

@@ -4,8 +4,8 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 
 /**
- * Times as servers and log collectors write them: {@code 22 Dec 2026 17:06:03.258}, {@code 2026-12-22T17:06:03.258+01:00} and milliseconds. Reads one time after the other,
- * because a log has millions. Not thread-safe.
+ * Parses the timestamps of servers and log collectors: {@code 22 Dec 2026 17:06:03.258}, {@code 2026-12-22T17:06:03.258+01:00} and milliseconds. One instance is
+ * reused, because a log has millions of them. Not thread-safe.
  */
 final class WrittenTime {
     private static final long DAY_MICROS = 86_400_000_000L;
@@ -20,7 +20,7 @@ final class WrittenTime {
     private int lastDate;
     private long lastDateMicros;
 
-    /** Whether a time stands there. If so, the other methods tell of it. */
+    /** Parses a timestamp at this index and returns whether there is one. If so, the other methods return its details. */
     boolean read(String line, int from) {
         text = line;
         at = from;
@@ -42,7 +42,7 @@ final class WrittenTime {
         return isUniversal;
     }
 
-    /** Where the text goes on. */
+    /** The index after the timestamp. */
     int end() {
         return at;
     }

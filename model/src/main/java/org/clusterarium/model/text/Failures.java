@@ -3,7 +3,7 @@ package org.clusterarium.model.text;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** What made something fail that was done elsewhere. */
+/** Unwraps the exceptions of asynchronous tasks. */
 public final class Failures {
     private Failures() {}
 

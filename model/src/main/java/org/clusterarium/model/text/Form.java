@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
-/** How values of a type are written: as words in the line of their owner; the records of a list get lines of their own, which follow it. */
+/** The text encoding of one type. A value is written as words in its owner's line; the records of a list follow on their own lines. */
 abstract class Form {
     static final Form UNSAVED = new Word<List<?>>((out, list) -> {}, in -> List.of());
 
@@ -46,7 +46,7 @@ abstract class Form {
     /** Writes the words. */
     abstract void write(Object value, LineWriter out);
 
-    /** Reads the words; {@link #readLines} makes the value of what this returns. */
+    /** Reads the words. Pass the result to {@link #readLines} to get the final value. */
     abstract Object read(LineReader in);
 
     boolean hasLines() {
@@ -59,7 +59,11 @@ abstract class Form {
         return begun;
     }
 
-    /** @param owner the record that has a component of this type */
+    /**
+     * Returns the encoding of a type.
+     *
+     * @param owner the record that has a component of this type
+     */
     static Form of(Type type, RecordForm owner, boolean isExact) {
         if (type instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
@@ -129,7 +133,7 @@ abstract class Form {
         }
     }
 
-    /** 0, or 1 and the value. */
+    /** Encodes an Optional: 0, or 1 and the value. */
     private static final class Perhaps extends Form {
         private final Form form;
 
@@ -169,7 +173,7 @@ abstract class Form {
         }
     }
 
-    /** Their number, and each of them: records in lines of their own, others as words. */
+    /** Encodes a collection: its size, then each element. Records get their own lines, other elements are words. */
     private static final class Several extends Form {
         private final Form element;
         private final boolean isLines;
@@ -195,7 +199,7 @@ abstract class Form {
             return new Several(element, isLine(element), list -> (List<?>) list, list -> list);
         }
 
-        /** In order, because sets that cannot be changed have another order in each run. */
+        /** Encodes a set in sorted order, because immutable sets iterate in a different order in each run. */
         static Form set(Form element) {
             return new Several(
                     element,
@@ -300,14 +304,18 @@ abstract class Form {
         }
     }
 
-    /** A value of any type, after a word that tells its type; what is not known here is written as its text. */
+    /** Encodes a value of any type, after a word that names the type. Values of unknown types are written as text. */
     private static final class Fact extends Form {
         private static final String NUMBER = "number";
         private static final String TEXT = "text";
         private final Map<String, Form> forms;
         private final RecordForm owner;
 
-        /** @param owner the record that has the fact, and may be one itself */
+        /**
+         * Creates the encoding.
+         *
+         * @param owner the record that contains the value; the value may be such a record itself
+         */
         Fact(RecordForm owner) {
             this.owner = owner;
             forms = Map.of(

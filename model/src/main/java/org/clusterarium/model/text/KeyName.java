@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A key as a person can read it, with any bytes in it. */
+/** Converts between binary keys and readable text. */
 public final class KeyName {
     private static final int LONGEST = 60;
     private static final char LAST = '~';
 
     private KeyName() {}
 
-    /** At most 60 characters of it, as {@link PlainText}. */
+    /** The key for display: at most 60 characters, escaped as {@link PlainText}. */
     public static String of(byte[] key) {
         String text = PlainText.line(new String(key, StandardCharsets.UTF_8));
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "\u2026";
@@ -40,7 +40,7 @@ public final class KeyName {
         return quoted.append('"').toString();
     }
 
-    /** The key that a person has typed, or {@link #exact} has written. */
+    /** The bytes of a key that a user has typed, or {@link #exact} has written. */
     public static byte[] bytes(String name) {
         return unquoted(name).orElseGet(() -> name.getBytes(StandardCharsets.UTF_8));
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A sealed type: the {@link WireName} of the kind in lower case with hyphens, such as {@code move-slots}, then its record. */
+/** Encodes a sealed type: the {@link WireName} of the subtype in lower case with hyphens, such as {@code move-slots}, then its record. */
 final class KindForm extends Form {
     private final String type;
     private final Map<String, Class<?>> kinds = new HashMap<>();
@@ -15,7 +15,7 @@ final class KindForm extends Form {
     /** Made when first needed. */
     private final Map<Class<?>, RecordForm> forms = new ConcurrentHashMap<>();
 
-    /** What was read, and of which kind it is. */
+    /** A partly read value with the encoding of its subtype. */
     private record Begun(RecordForm form, Object value) {}
 
     KindForm(Class<?> type) {

@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Reads the words of a text line by line, within limits; every complaint names the line. */
+/** Reads the words of a text line by line, within size limits. Every error names the line. */
 public final class LineReader {
     private static final int DECIMAL = 10;
     private static final int HEX = 16;
@@ -31,7 +31,11 @@ public final class LineReader {
     private boolean torn;
     private long time;
 
-    /** @param what the text is, for complaints, such as {@code Recording} */
+    /**
+     * Creates a reader.
+     *
+     * @param what the kind of text for error messages, such as {@code Recording}
+     */
     public LineReader(String what, Reader source, TextLimits limits) {
         this.what = what;
         this.source = source;
@@ -42,7 +46,7 @@ public final class LineReader {
         return new MalformedTextException(what, number, reason);
     }
 
-    /** Goes to the next line; false at the end of the source. A last line that does not end is a complaint. */
+    /** Goes to the next line; false at the end of the source. Throws if the last line has no line end. */
     public boolean nextLine() throws IOException {
         boolean found = nextWholeLine();
         if (torn) {
@@ -104,14 +108,14 @@ public final class LineReader {
         return next <= line.length();
     }
 
-    /** Complains if words are left. */
+    /** Throws if words are left in the line. */
     public void finish() {
         if (hasWord()) {
             throw malformed("more words than expected: '" + abbreviated(word()) + "'");
         }
     }
 
-    /** Complains if another word follows. */
+    /** Reads the next word and throws if it is not the expected one. */
     public void expect(String expected) {
         if (!word().equals(expected)) {
             throw malformed("expected '" + expected + "'");
@@ -125,7 +129,7 @@ public final class LineReader {
         }
     }
 
-    /** A time may be told by its distance to the one before. */
+    /** Reads a number. A timestamp may be written as its distance from the previous one, such as {@code ~250}. */
     public long number() {
         return number(word());
     }
@@ -166,7 +170,7 @@ public final class LineReader {
         throw malformed("neither 0 nor 1: '" + abbreviated(word) + "'");
     }
 
-    /** What one of the words means. */
+    /** Reads a word and returns its value in the map; throws if it is unknown. */
     <M> M oneOf(Map<String, M> meanings, String type) {
         String word = word();
         M meaning = meanings.get(word);
@@ -181,7 +185,7 @@ public final class LineReader {
         return word.equals(LineWriter.NOTHING) ? OptionalLong.empty() : OptionalLong.of(number(word));
     }
 
-    /** A node by its id, or by its number among those whose ids were told before. */
+    /** Reads a node id: either in full, or as an index into the ids read earlier. */
     public NodeId node() {
         String word = word();
         if (word.length() < NodeId.LENGTH) {
@@ -250,12 +254,12 @@ public final class LineReader {
         return new SlotRange((int) first, (int) last);
     }
 
-    /** As it can be shown, see {@link PlainText}. */
+    /** Reads a text and escapes it for display; see {@link PlainText}. */
     public String text() {
         return PlainText.lines(exactText());
     }
 
-    /** With all control characters. */
+    /** Reads a text and keeps its control characters. */
     String exactText() {
         String word = word();
         if (word.equals(LineWriter.NOTHING)) {

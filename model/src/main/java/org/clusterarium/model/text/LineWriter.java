@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** Builds lines of a text. */
 public final class LineWriter {
     static final String NOTHING = "-";
-    /** Times are above it, in microseconds or milliseconds; most other numbers are not. */
+    /** Numbers above this are treated as timestamps, in microseconds or milliseconds; most other numbers are smaller. */
     static final long TIME = 1_000_000_000_000L;
 
     private static final long NEAR = 10_000_000_000L;
@@ -24,7 +24,11 @@ public final class LineWriter {
     private final StringBuilder line = new StringBuilder();
     private long time;
 
-    /** @param refersBack whether a line may rely on those before: a node is a number after its id was told once, and a time may be a distance */
+    /**
+     * Creates a writer.
+     *
+     * @param refersBack whether lines may refer to earlier ones: a repeated node id becomes an index, and a time may be a distance
+     */
     public LineWriter(Appendable out, boolean refersBack) {
         this.out = out;
         this.refersBack = refersBack;
@@ -46,7 +50,7 @@ public final class LineWriter {
         return this;
     }
 
-    /** A time near the one before is told by its distance, such as {@code ~250}. */
+    /** Writes a number. A timestamp near the previous one is written as its distance, such as {@code ~250}. */
     public LineWriter number(long number) {
         long distance = number - time;
         boolean isNear = number > TIME && time > 0 && Math.abs(distance) < NEAR;
@@ -69,7 +73,7 @@ public final class LineWriter {
         return number.isPresent() ? number(number.getAsLong()) : word(NOTHING);
     }
 
-    /** The full id, or a number where ids are told only once. */
+    /** Writes the full node id, or its index if back references are on and the id was written before. */
     public LineWriter node(NodeId node) {
         Integer known = refersBack ? nodes.putIfAbsent(node, nodes.size()) : null;
         return known == null ? word(node.value()) : number(known);
@@ -110,7 +114,7 @@ public final class LineWriter {
         return this;
     }
 
-    /** Empty if the character needs none. */
+    /** The escape sequence of a character; empty if it needs none. */
     private static String escape(char character, int at) {
         if (character <= ' ' || character == '%' || character == 0x7f || (at == 0 && character == '-')) {
             return "%" + Character.forDigit(character / HEX, HEX) + Character.forDigit(character % HEX, HEX);

@@ -6,7 +6,11 @@ public final class MalformedTextException extends RuntimeException {
 
     private final int line;
 
-    /** @param what the text is, such as {@code Recording} */
+    /**
+     * Creates the exception.
+     *
+     * @param what the kind of text, such as {@code Recording}
+     */
     public MalformedTextException(String what, int line, String reason) {
         super(what + ", line " + line + ": " + reason);
         this.line = line;

@@ -2,7 +2,7 @@ package org.clusterarium.model.text;
 
 import java.util.Properties;
 
-/** The systems whose habits the program follows: folders, keys, and quotes in commands. */
+/** The operating systems whose conventions the program follows: folders, keys, and quotes in commands. */
 public enum OperatingSystem {
     /** Also every other Unix except macOS. */
     LINUX,

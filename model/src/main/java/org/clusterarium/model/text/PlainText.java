@@ -8,9 +8,9 @@ public final class PlainText {
     private static final char FIRST = ' ';
     private static final char LAST = '~';
     private static final int BYTE = 0x100;
-    /** They join letters and emoji; between other characters they only hide. */
+    /** Zero-width joiners and non-joiners. They are needed in some scripts and emoji; elsewhere they are just invisible. */
     private static final String JOINERS = "\u200c\u200d";
-    /** Letters without a shape. */
+    /** Characters that render as blanks. */
     private static final String BLANKS = "\u034f\u115f\u1160\u2800\u3164\uffa0";
 
     private PlainText() {}
@@ -23,7 +23,7 @@ public final class PlainText {
     /** Escapes a text of several lines, so that no line can be written over. */
     public static String lines(String text) {
         String shown = escaped(text, true, "\\x%02x");
-        // each line of INFO ends with both, and a pattern would be slow
+        // every INFO line ends with CR LF, so avoid the slow regex unless there is a lone CR
         for (int at = shown.indexOf('\r'); at >= 0; at = shown.indexOf('\r', at + 1)) {
             if (!shown.startsWith("\n", at + 1)) {
                 return shown.replaceAll("\r(?!\n)", "\\\\x0d");
@@ -32,7 +32,7 @@ public final class PlainText {
         return shown;
     }
 
-    /** Escapes the output of a program whose own texts rewrite a line. */
+    /** Escapes program output but keeps lone carriage returns, with which the program rewrites a line. */
     public static String printed(String text) {
         return escaped(text, true, "\\x%02x");
     }

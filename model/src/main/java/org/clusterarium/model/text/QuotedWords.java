@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A line as a person types it for {@code redis-cli}: words between blanks, in double quotes with escapes such as {@code \n} and {@code \x00}, or in single
- * quotes (sdssplitargs, sds.c).
+ * Splits a command line as {@code redis-cli} does: words between blanks, in double quotes with escapes such as {@code \n} and {@code \x00}, or in single quotes
+ * (sdssplitargs, sds.c).
  */
 public final class QuotedWords {
     private static final Map<Character, Character> ESCAPES =
@@ -23,14 +23,22 @@ public final class QuotedWords {
         this.line = new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** @throws IllegalArgumentException if a quote is not closed, or something follows it without a blank */
+    /**
+     * Splits a line into words.
+     *
+     * @throws IllegalArgumentException if a quote is not closed, or something follows it without a blank
+     */
     public static List<String> of(String line) {
         return bytes(line).stream()
                 .map(word -> new String(word, StandardCharsets.UTF_8))
                 .toList();
     }
 
-    /** @throws IllegalArgumentException in the same cases */
+    /**
+     * Splits a line into binary words.
+     *
+     * @throws IllegalArgumentException if a quote is not closed, or something follows it without a blank
+     */
     public static List<byte[]> bytes(String line) {
         QuotedWords typed = new QuotedWords(line);
         List<byte[]> words = new ArrayList<>();
@@ -50,7 +58,7 @@ public final class QuotedWords {
         return at < line.length();
     }
 
-    /** No byte of a letter beyond ASCII is one. */
+    /** Whether the byte is a space or a control character below it. No byte of a non-ASCII character is. */
     private static boolean isBlank(char character) {
         return character <= ' ';
     }

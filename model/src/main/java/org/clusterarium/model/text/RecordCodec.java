@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Writes and reads records of a type, or of all kinds of a sealed one. A record is a line: the words of its components in order. The records of a list
- * follow in lines of their own. A new component or kind needs nothing but itself.
+ * Writes and reads records of a type, or of all kinds of a sealed one. A record is a line: the words of its components in order. The records of a list follow in
+ * lines of their own. A new component or subtype needs no extra code.
  *
  * @param <T> a record, or a sealed type of records
  */
@@ -16,7 +16,7 @@ public final class RecordCodec<T> {
     private final Class<T> type;
     private final Form form;
 
-    /** Marks words that are sent, not shown: they are read with their control characters. */
+    /** Marks text that is sent to servers rather than displayed: it is read with its control characters intact. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Exact {}
@@ -26,7 +26,7 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Added {}
 
-    /** Marks a {@code List} that files do not have: it is read as an empty one. */
+    /** Marks a {@code List} that is not saved: it is read back as empty. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Unsaved {}

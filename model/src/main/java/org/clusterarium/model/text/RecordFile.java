@@ -5,7 +5,7 @@ import java.io.Reader;
 import java.util.Locale;
 
 /**
- * A record as the text of a file: a line that tells what it is, then a line for each component, which begins with its name. {@link RecordCodec} says how
+ * Writes and reads a record as a file: a header line with type and version, then a line for each component, which begins with its name. {@link RecordCodec} says how
  * they are written.
  *
  * @param <T> the record
@@ -20,8 +20,10 @@ public final class RecordFile<T> {
     private final RecordForm form;
 
     /**
-     * @param name what it is, such as {@code Recording}
-     * @param limits where they permit nodes, each has its full id only once
+     * Creates a file format.
+     *
+     * @param name the kind of file, such as {@code Recording}
+     * @param limits for reading; if they permit nodes, each full node id is written only once
      */
     public RecordFile(String name, Class<T> type, TextLimits limits) {
         this.name = name;
@@ -31,7 +33,7 @@ public final class RecordFile<T> {
         form = new RecordForm(type, false);
     }
 
-    /** Ends with a line end. */
+    /** Writes the record, including a final line end. */
     public void write(T record, Appendable out) throws IOException {
         LineWriter lines = new LineWriter(out, limits.nodes() > 0);
         lines.begin(magic).number(VERSION).end();
@@ -58,7 +60,7 @@ public final class RecordFile<T> {
         return record;
     }
 
-    /** Reads the record from the beginning of a text that goes on. */
+    /** Reads the record from the start of a text; more lines may follow it. */
     public T begin(LineReader lines) throws IOException {
         if (!lines.nextLine() || !lines.word().equals(magic)) {
             throw lines.malformed(

@@ -6,7 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 
-/** A record: the words of all its components in order, then their lines. */
+/** Encodes a record: the words of all its components in order, then their lines. */
 final class RecordForm extends Form {
     private final Class<?> type;
     private final boolean isOfKind;
@@ -15,7 +15,11 @@ final class RecordForm extends Form {
     private final Constructor<?> constructor;
     private final boolean hasLines;
 
-    /** @param isOfKind whether it is a kind of a sealed type, or part of one: its sets of slots are not empty */
+    /**
+     * Creates the encoding of a record type.
+     *
+     * @param isOfKind whether it is a subtype of a sealed type, or part of one; its slot sets must then not be empty
+     */
     RecordForm(Class<?> type, boolean isOfKind) {
         this.type = type;
         this.isOfKind = isOfKind;
@@ -64,7 +68,7 @@ final class RecordForm extends Form {
         }
     }
 
-    /** As a text of its own, which begins the line of each component with its name. */
+    /** Writes each component on its own line, which begins with the component's name. */
     void writeNamed(Object record, LineWriter out) throws IOException {
         for (int i = 0; i < forms.length; i++) {
             Object part = Records.part(components[i], record);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Takes records of any kind apart, and makes them. */
+/** Reads the components of any record and creates records, by reflection. */
 public final class Records {
     private Records() {}
 
@@ -27,7 +27,7 @@ public final class Records {
     }
 
     /**
-     * A record.
+     * Creates a record.
      *
      * @param parts all its components in order
      * @throws IllegalArgumentException if one is out of its range

@@ -3,7 +3,7 @@ package org.clusterarium.model.text;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Words of a line that people paste into a shell: each stays one word, and nothing in it is carried out. */
+/** Quotes words for commands that users paste into a shell, so that each stays one word and nothing in it is executed. */
 public final class ShellText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*");
     private static final Pattern PLAIN_ON_WINDOWS = Pattern.compile("[A-Za-z0-9_./:\\\\][A-Za-z0-9_./:\\\\-]*");
@@ -14,7 +14,7 @@ public final class ShellText {
 
     private ShellText() {}
 
-    /** The word as it is if no shell minds, otherwise in single quotes: in double quotes an interactive bash replaces {@code !!}. */
+    /** Returns the word unchanged if it is safe, otherwise in single quotes. In double quotes an interactive bash would replace {@code !!}. */
     public static String quoted(String word) {
         if (PLAIN.matcher(word).matches()) {
             return word;

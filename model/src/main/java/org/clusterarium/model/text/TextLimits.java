@@ -1,7 +1,7 @@
 package org.clusterarium.model.text;
 
 /**
- * The most that is read from a text, so that a wrong or hostile file cannot take all memory.
+ * Size limits for reading a text, so that a wrong or hostile file cannot take all memory.
  *
  * @param lineCharacters of one line; a node whose slots lie scattered needs some 50 000
  */

@@ -5,10 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/**
- * Identities for servers that have none: outside clusters a server's run id changes with every start, so that its address is all that
- * stays.
- */
+/** Derives node ids from addresses. Outside a cluster, a server's run id changes with every start, so only its address is stable. */
 public final class AddressId {
     private AddressId() {}
 

@@ -1,16 +1,16 @@
 package org.clusterarium.model.topology;
 
-/** What a kind of deployment has and others have not. Pages, wizards, checks and planners ask for these, never for the kind itself. */
+/** A feature that only some kinds of deployment have. Pages, wizards, checks and planners test for these, never for the kind itself. */
 public enum Capability {
     /** Keys belong to hash slots, and a slot to one master. Without it, every master serves all the keys that it has. */
     SLOTS,
     /** There are several masters, each with its own keys. Without it there is one, and a second one is a fault. */
     SHARDS,
     /**
-     * Nodes know each other by ids, tell each other the news, remember their roles and elect a master in the place of a dead one. Without it, each
-     * server has to be told its master, by address.
+     * Nodes know each other by id, gossip, remember their roles and elect a replacement for a failed master. Without it, each server must be given its master's
+     * address.
      */
     BUS,
-    /** The node with the later epoch is right about the master. */
+    /** Conflicting views of who is master are resolved by the higher epoch. */
     EPOCHS
 }

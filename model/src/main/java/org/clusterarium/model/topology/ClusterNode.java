@@ -44,7 +44,7 @@ public record ClusterNode(
         return new ClusterNode(id, address, "", Set.of(role), master, 0, 0, 0, true, slots, List.of());
     }
 
-    /** What people call it: its address, or the beginning of its id while the address is unknown. */
+    /** The display name: its address, or the beginning of its id while the address is unknown. */
     public String name() {
         return address.host().isEmpty() ? id.shortForm() : address.hostAndPort();
     }
@@ -145,12 +145,12 @@ public record ClusterNode(
                 open);
     }
 
-    /** Whether the viewing node gets answers from it: a link that is only being tried counts as connected, too. */
+    /** Whether the viewing node gets replies from it. The link state alone is not enough: a link that is still connecting is reported as connected. */
     public boolean isReached() {
         return linkConnected && isUsable();
     }
 
-    /** Whether it has answered since it was met. */
+    /** Whether it has completed the handshake. */
     public boolean isMember() {
         return !has(NodeFlag.HANDSHAKE);
     }
@@ -166,7 +166,7 @@ public record ClusterNode(
     }
 
     /**
-     * A slot on its way: MIGRATING on the node that gives it away, IMPORTING on the node that receives it.
+     * A slot in migration: MIGRATING on the node that gives it away, IMPORTING on the node that receives it.
      *
      * @param slot 0 … 16383
      * @param peer the other end

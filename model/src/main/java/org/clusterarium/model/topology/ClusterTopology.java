@@ -35,12 +35,12 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         return ((IndexedNodes) nodes).find(id);
     }
 
-    /** Empty for a node that is not there. */
+    /** The slots of a node; empty if the node is not listed. */
     public SlotSet slotsOf(NodeId id) {
         return node(id).map(ClusterNode::slots).orElse(SlotSet.EMPTY);
     }
 
-    /** The node that describes the others; none in a merged view. */
+    /** The node whose view this is; empty for a merged view. */
     public Optional<ClusterNode> myself() {
         return nodes.stream().filter(node -> node.has(NodeFlag.MYSELF)).findFirst();
     }
@@ -60,17 +60,17 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 .hasMajority();
     }
 
-    /** Whether clients depend on the node: as an owner of slots, or, where there are none, as a master. */
+    /** Whether clients depend on the node: it is a master with slots, or any master in a deployment without slots. */
     public boolean isServing(ClusterNode node) {
         return node.isMaster() && (!node.slots().isEmpty() || !has(Capability.SLOTS));
     }
 
-    /** Whether the node decides with others who has failed and who takes over: outside clusters no node does. */
+    /** Whether the node votes on failures and failovers. Outside a cluster no node does. */
     public boolean isVoting(ClusterNode node) {
         return has(Capability.BUS) && isServing(node);
     }
 
-    /** Whether the node can follow another master: any replica, a master without slots, and where there are none one without replicas. */
+    /** Whether the node can be made a replica of another master: any replica, a master without slots, or outside a cluster a master without replicas. */
     public boolean canFollow(ClusterNode node) {
         return !isServing(node)
                 || !has(Capability.SLOTS) && replicasOf(node.id()).isEmpty();
@@ -107,7 +107,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     /**
      * The masters with slots. Most of them must agree that a node has failed, and vote for a replica; dead ones count as well.
      *
-     * @param living so many of them can do so
+     * @param living how many of them can vote
      */
     public record Voters(int all, int living) {
         public static Voters of(ClusterTopology topology, Predicate<ClusterNode> lives) {
@@ -122,7 +122,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
             return new Voters(all, living);
         }
 
-        /** So many are a majority. */
+        /** The number of votes that make a majority. */
         public int needed() {
             return all / 2 + 1;
         }
@@ -132,9 +132,9 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         }
     }
 
-    /** An immutable list of nodes that finds one by its id at once: checks look up each of a thousand nodes in each of many views. */
+    /** An immutable list of nodes with a fast lookup by id. Checks look up each of a thousand nodes in each of many views. */
     static final class IndexedNodes extends AbstractList<ClusterNode> implements RandomAccess {
-        /** Fewer are compared one by one, which takes no longer. */
+        /** With fewer nodes, a linear search is just as fast. */
         private static final int WORTH_AN_INDEX = 8;
 
         private static final int WORTH_A_MAP = 100;
@@ -148,9 +148,9 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         }
 
         /**
-         * A hash table of places in the list, each one higher than it is. Takes a few bytes per node, because a timeline keeps thousands of views.
+         * An open-addressing hash table of list indexes plus one. Takes a few bytes per node, because a timeline keeps thousands of views.
          *
-         * @param places a power of two, at least half of them 0
+         * @param places its length is a power of two; at least half of the entries are 0 (free)
          */
         private record Index(int[] places) {
             static Index of(ClusterNode[] nodes) {
@@ -180,7 +180,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 }
                 return Optional.empty();
             }
-            // two threads may make it at the same time, and then make the same
+            // harmless race: two threads would build the same index
             Index known = index;
             if (known == null) {
                 known = Index.of(nodes);
@@ -196,7 +196,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
             return Optional.empty();
         }
 
-        /** Checks ask this for each of hundreds of masters. */
+        /** The replicas of a master. Cached for large clusters, because checks call this for each of hundreds of masters. */
         List<ClusterNode> replicasOf(NodeId master) {
             if (nodes.length < WORTH_A_MAP) {
                 List<ClusterNode> few = new ArrayList<>();

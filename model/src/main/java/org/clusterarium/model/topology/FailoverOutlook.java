@@ -14,13 +14,13 @@ import java.util.Set;
  * reached; but no Sentinel gets the three votes that a leader needs, so that nothing happens.
  *
  * @param hindrance why not; {@link Hindrance#NONE} if they would
- * @param usable Sentinels that reach each other, as far as the one knows that sees most
+ * @param usable Sentinels that reach each other, according to the Sentinel that sees the most
  * @param voters Sentinels that count, the dead ones included
- * @param needed so many of them are needed
- * @param quorum so many of them must agree that the master is down
- * @param spare any so many more Sentinels may be lost until there would be no failover; 0 also if there would be none now
- * @param successors the replica that would take over; several if the one that has received most by then would, sorted by their addresses. If they are the
- *     hindrance, only those that are
+ * @param needed how many Sentinels a failover needs
+ * @param quorum how many Sentinels must agree that the master is down
+ * @param spare how many more Sentinels, any of them, can be lost with a failover still possible; also 0 if none is possible now
+ * @param successors the replica that would take over; several, sorted by address, if their offsets will decide. If successors block the failover, only those are
+ *     listed
  * @param unfit why each of the other replicas could not, by address; those that could are left out
  */
 public record FailoverOutlook(
@@ -37,7 +37,7 @@ public record FailoverOutlook(
     /** Why there would be no failover. */
     public enum Hindrance {
         NONE,
-        /** None is needed: one is under way. */
+        /** A failover is already in progress. */
         UNDER_WAY,
         /** No Sentinel answers. */
         UNKNOWN,
@@ -50,9 +50,9 @@ public record FailoverOutlook(
         NO_REPLICA,
         /** No replica may take over. */
         NO_FIT_REPLICA,
-        /** The replica would refuse the order: the user of the Sentinels lacks rights there. */
+        /** The replica would refuse the promotion, because the Sentinels' user lacks ACL permissions on it. */
         NO_RIGHTS,
-        /** The replica has commands under other names. Sentinels may know these names, but they do not tell. */
+        /** The replica has renamed commands. The Sentinels may know the new names, but do not report them. */
         RENAMED_COMMANDS,
         /** The replica holds none of its master's data. The old master would become its replica, and delete everything. */
         NO_DATA
@@ -75,7 +75,7 @@ public record FailoverOutlook(
             return new FailoverOutlook(Hindrance.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
         }
         MasterReport master = best.get().master();
-        // without a replica that can take over, each attempt ends where one would be chosen
+        // without a promotable replica, every attempt ends at the selection step
         boolean isUnderWay = opinions.stream()
                 .map(one -> one.master().failoverState())
                 .anyMatch(state -> !state.isEmpty()
@@ -101,8 +101,8 @@ public record FailoverOutlook(
     }
 
     /**
-     * Each Sentinel is elected by its own list, in which the dead ones count: one that knows seven needs four votes. The loss of any so many must leave one that
-     * still finds enough.
+     * How many Sentinels, any of them, can be lost so that a remaining one still gets enough votes. Each counts all Sentinels it knows, dead or alive: with seven it
+     * needs four votes.
      */
     private static int spare(List<SentinelReports.Opinion> opinions) {
         List<Integer> spares = opinions.stream()
@@ -131,7 +131,7 @@ public record FailoverOutlook(
         return master.promotableReplicas().isEmpty() ? Hindrance.NO_FIT_REPLICA : ofOrders(master, reports);
     }
 
-    /** The worst that can become of the order to take over. */
+    /** The worst obstacle to promoting any of the likely successors. */
     private static Hindrance ofOrders(MasterReport master, SentinelReports reports) {
         return ReplicaFitness.firstChoices(master).stream()
                 .map(choice -> ofOrder(choice, reports))
@@ -149,7 +149,7 @@ public record FailoverOutlook(
         return trial.missing().isEmpty() ? Hindrance.NONE : Hindrance.RENAMED_COMMANDS;
     }
 
-    /** Those that would take over, or, if an order to them is the hindrance, those that it hinders. */
+    /** The likely successors. If the promotion itself would be the obstacle, only the replicas that have this obstacle. */
     private static List<NodeAddress> successors(MasterReport master, SentinelReports reports, Hindrance hindrance) {
         boolean isOfOrder = hindrance.compareTo(Hindrance.NO_FIT_REPLICA) > 0;
         return ReplicaFitness.firstChoices(master).stream()

@@ -12,7 +12,7 @@ public final class HashSlot {
     private static final int AT_ONCE = Long.BYTES;
     private static final long EACH = 0x0101010101010101L;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    /** By how many bytes follow, 256 entries each: so the look-ups for eight bytes do not wait for each other. */
+    /** Slicing-by-8 tables: 256 entries for each number of following bytes, so that the look-ups for eight bytes are independent. */
     private static final char[] CRC_TABLE = crcTable();
 
     private HashSlot() {}
@@ -34,7 +34,7 @@ public final class HashSlot {
         return crc16(bytes, from, to) & (COUNT - 1);
     }
 
-    /** Looks at eight bytes at once, the last of which may be looked at twice. */
+    /** Quick test whether the range may contain the character. Scans eight bytes at a time; the last word may overlap the one before. */
     private static boolean mayHave(char wanted, byte[] bytes, int from, int to) {
         if (to - from < AT_ONCE) {
             return true;
@@ -75,7 +75,7 @@ public final class HashSlot {
         return crc;
     }
 
-    /** The last byte is the highest. Zeros before the first one do not change the checksum. */
+    /** Packs up to eight bytes into a word, the last byte highest. The zero padding before the first byte does not change the checksum. */
     private static long word(byte[] bytes, int from, int to) {
         long word = 0;
         for (int i = from; i < to; i++) {

@@ -22,7 +22,7 @@ public final class HashTags {
     }
 
     /**
-     * The smallest positive number of this slot, in braces, such as <code>{3560}</code> for slot 0.
+     * A hash tag for this slot: the smallest positive number that hashes to it, in braces, such as <code>{3560}</code> for slot 0.
      *
      * @param slot from 0 to 16383
      */

@@ -4,18 +4,18 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What a Sentinel says of a server, or of another Sentinel, that it is linked to ({@code sentinel.c}, addReplySentinelRedisInstance). Times are in
- * milliseconds before it said so.
+ * A Sentinel's report on a server or another Sentinel that it is linked to ({@code sentinel.c}, addReplySentinelRedisInstance). Times are milliseconds before the
+ * report.
  *
- * @param id of a Sentinel, or the run id of a server; empty while it is unknown
- * @param flags in its words, such as {@code s_down}
- * @param okMillis since the last answer that was a good one
- * @param answerMillis since the last answer of any kind
- * @param pendingMillis since the oldest PING that has no answer yet; 0 if there is none
+ * @param id a Sentinel's id, or the run id of a server; empty while it is unknown
+ * @param flags as the Sentinel names them, such as {@code s_down}
+ * @param okMillis since the last valid reply
+ * @param answerMillis since the last reply of any kind
+ * @param pendingMillis since the oldest PING that has no reply yet; 0 if there is none
  */
 public record InstanceReport(
         NodeAddress address, String id, Set<String> flags, long okMillis, long answerMillis, long pendingMillis) {
-    /** So much later the last good answer may be than the last one before the others count as errors, and so old before a missing link does. */
+    /** How old the last valid reply may get before the instance counts as silent, lost or replying with errors. */
     private static final long GRACE_MILLIS = 2_500;
 
     public InstanceReport {
@@ -26,14 +26,14 @@ public record InstanceReport(
         return flags.contains("o_down") ? DownState.ODOWN : flags.contains("s_down") ? DownState.SDOWN : DownState.UP;
     }
 
-    /** Returns the report for when the instance answers no more. */
+    /** Returns a copy that is marked as {@code s_down}. */
     InstanceReport down() {
         Set<String> now = new HashSet<>(flags);
         now.add("s_down");
         return new InstanceReport(address, id, now, okMillis, answerMillis, pendingMillis);
     }
 
-    /** Whether the Sentinel is linked to it, and does not hold it for down. */
+    /** Whether the Sentinel is connected to it and does not consider it down. */
     public boolean isUsable() {
         return state() == DownState.UP && !flags.contains("disconnected");
     }
@@ -43,12 +43,12 @@ public record InstanceReport(
         return state() != DownState.UP || flags.contains("disconnected") && okMillis > GRACE_MILLIS;
     }
 
-    /** Whether its last good answer is older than any living server's, which are asked each second. */
+    /** Whether its last valid reply is too old for a live server, which is pinged every second. */
     public boolean isSilent() {
         return okMillis > GRACE_MILLIS;
     }
 
-    /** Whether it answers, but with errors: a password or a right is wrong. */
+    /** Whether it replies, but only with errors: a password or a permission is wrong. */
     public boolean isRefusing() {
         return okMillis > answerMillis + GRACE_MILLIS;
     }
@@ -58,7 +58,7 @@ public record InstanceReport(
         UP,
         /** Subjectively down: one Sentinel has had no good answer for {@code down-after-milliseconds}. */
         SDOWN,
-        /** Objectively down: as many Sentinels as the quorum asks for say so. Only masters can be. */
+        /** Objectively down: a quorum of Sentinels agrees. Applies to masters only. */
         ODOWN
     }
 }

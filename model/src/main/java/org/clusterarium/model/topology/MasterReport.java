@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a Sentinel says of a master that it watches.
+ * A Sentinel's report on a master that it monitors.
  *
  * @param name by which clients ask for it
  * @param configEpoch of the failover that made it the master; where two Sentinels name different addresses, the later epoch is right
  * @param failoverState such as {@code wait_start}; empty while this Sentinel leads no failover
- * @param infoMillis since it was last read what the server tells of itself
- * @param isReplica whether the server calls itself a replica
+ * @param infoMillis since the Sentinel last read the server's INFO
+ * @param isReplica whether the server reports its role as replica
  * @param replicas that it knows, the dead ones too
  * @param sentinels that it knows besides itself, the dead ones too
  */
@@ -51,7 +51,7 @@ public record MasterReport(
         return sentinels.size() + 1;
     }
 
-    /** So many votes make a leader, who alone may fail over. */
+    /** The number of votes that a Sentinel needs to become the leader. Only the leader may fail over. */
     public int majority() {
         return voters() / 2 + 1;
     }
@@ -61,14 +61,14 @@ public record MasterReport(
         return servers().stream().anyMatch(one -> one.hostAndPort().equals(server.hostAndPort()));
     }
 
-    /** What it says of a replica. */
+    /** The Sentinel's report on the replica at this address. */
     public Optional<ReplicaReport> replica(NodeAddress address) {
         return replicas.stream()
                 .filter(one -> one.instance().address().hostAndPort().equals(address.hostAndPort()))
                 .findFirst();
     }
 
-    /** Where this master and the replicas are that the Sentinel knows. */
+    /** The addresses of this master and of the replicas that the Sentinel knows. */
     public List<NodeAddress> servers() {
         return Stream.concat(Stream.of(instance), replicas.stream().map(ReplicaReport::instance))
                 .map(InstanceReport::address)
@@ -80,12 +80,12 @@ public record MasterReport(
         return ReplicaFitness.promotableReplicas(this);
     }
 
-    /** Itself, and the Sentinels that it reaches. */
+    /** The number of Sentinels that this one reaches, including itself. */
     public int usableSentinels() {
         return 1 + (int) sentinels.stream().filter(InstanceReport::isUsable).count();
     }
 
-    /** So many Sentinels are needed for a failover: the quorum to agree that the master is down, and the majority to elect a leader. */
+    /** The number of Sentinels that a failover needs: the quorum to agree that the master is down, and the majority to elect a leader. */
     public int neededSentinels() {
         return Math.max(majority(), settings.quorum());
     }
@@ -93,10 +93,10 @@ public record MasterReport(
     /**
      * How a Sentinel watches a master, as {@code SENTINEL SET} changes it.
      *
-     * @param quorum so many Sentinels must agree that the master is down
-     * @param downAfterMillis for so long it may give no good answer
+     * @param quorum how many Sentinels must agree that the master is down
+     * @param downAfterMillis how long the master may give no valid reply before it counts as down
      * @param failoverTimeoutMillis for each phase of a failover; after twice that another one may begin
-     * @param parallelSyncs so many replicas copy from a new master at once
+     * @param parallelSyncs how many replicas sync with a new master at once
      */
     public record MonitorSettings(int quorum, long downAfterMillis, long failoverTimeoutMillis, int parallelSyncs) {
         /** The values by the names of the options. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node says it listens. The host is empty while a node does not know its own address, or if what it says is none.
+ * The address that a node announces. The host is empty while a node does not know its own address, or if it announces an invalid one.
  *
  * @param host IP text or host name, possibly empty
  * @param port client port, 0 when unknown
@@ -33,12 +33,12 @@ public record NodeAddress(String host, int port, int busPort) {
         return new NodeAddress(host, port, port + BUS_PORT_OFFSET);
     }
 
-    /** Whether the host is the machine itself that names it, and so another one on every machine. */
+    /** Whether the host is a loopback address, which means a different machine depending on where it is used. */
     public static boolean isLoopback(String host) {
         return host.startsWith("127.") || host.equals("::1") || host.equals("localhost");
     }
 
-    /** Where clients reach it: they have no business with the bus port, and some sources do not name it. */
+    /** The address without the bus port. Clients do not need that port, and some sources do not report it. */
     public NodeAddress withoutBus() {
         return new NodeAddress(host, port, 0);
     }
@@ -48,7 +48,7 @@ public record NodeAddress(String host, int port, int busPort) {
         return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
     }
 
-    /** Addresses and names of hosts, which strangers tell. */
+    /** Validates IP addresses and host names from untrusted sources. */
     static final class HostText {
         /** The longest name that DNS has (RFC 1035, 2.3.4). */
         private static final int LONGEST = 255;
@@ -72,7 +72,7 @@ public record NodeAddress(String host, int port, int busPort) {
             return text.indexOf(':') < 0 || IpText.isIpv6(text.replaceFirst("%.*", ""));
         }
 
-        /** Also marks, without which some languages have no words. */
+        /** Whether it is a letter, a digit or a combining mark; some languages need such marks. */
         private static boolean isLetter(char character) {
             int type = Character.getType(character);
             return Character.isLetterOrDigit(character)
@@ -95,7 +95,7 @@ public record NodeAddress(String host, int port, int busPort) {
             return IPV4.matcher(text).matches() || isIpv6(text) ? text.toLowerCase(Locale.ROOT) : null;
         }
 
-        /** Whether the text is a literal address, and so what CLUSTER MEET takes. */
+        /** Whether the text is a literal IP address, as CLUSTER MEET requires. */
         public static boolean isAddress(String text) {
             return normalised(text) != null;
         }
@@ -130,17 +130,17 @@ public record NodeAddress(String host, int port, int busPort) {
     }
 
     /**
-     * Addresses and names of hosts as nodes tell them of each other. In a cluster of Redis 8 and Valkey, Valkey nodes give as the address of a Redis 8 node
-     * 40 hexadecimal digits, sometimes with a few characters behind them: an extension of Redis 8's bus messages that they take for another one. It is a
-     * secret of that cluster. So it is hidden, and the address counts as unknown.
+     * Sanitizes the hosts that nodes report for each other. In a mixed cluster, Valkey nodes misread an extension of Redis 8's bus messages. They then report 40
+     * hexadecimal digits, sometimes with a few more characters, as a Redis 8 node's address. That value is a secret of the cluster, so it is hidden and the address
+     * counts as unknown.
      */
     public static final class AnnouncedHost {
-        /** No longer than the field in which servers keep an address; longer names are those of containers. */
+        /** Matches the leaked secret. It fits the servers' address field; longer names are container names. */
         private static final Pattern SECRET = Pattern.compile("[0-9a-f]{40}.{0,6}", Pattern.DOTALL);
 
         private static final Pattern BEFORE_A_PORT = Pattern.compile("\\b[0-9a-f]{40}[^\\s:@]{0,6}(?=:[0-9]+)");
 
-        /** What is behind the digits are bytes of something else, blanks and ends of lines among them. */
+        /** Matches the secret in a node line or a redirect. The bytes after the digits are arbitrary, and may include blanks and line ends. */
         private static final Pattern IN_ITS_PLACE = Pattern.compile(
                 "(^[0-9a-f]{40} |(?:MOVED|ASK) [0-9]{1,5} )[0-9a-f]{40}.{0,6}?(?=:[0-9])",
                 Pattern.DOTALL | Pattern.MULTILINE);
@@ -149,29 +149,29 @@ public record NodeAddress(String host, int port, int busPort) {
 
         private AnnouncedHost() {}
 
-        /** The address or name, empty if it is none. */
+        /** The address or name; empty if it is invalid or a leaked secret. */
         public static String of(String word) {
             return isSecret(word) || !NodeAddress.isHost(word) ? "" : word;
         }
 
-        /** Whether it must stay hidden. */
+        /** Whether the word looks like the leaked cluster secret, and must stay hidden. */
         public static boolean isSecret(String word) {
             return word.length() >= DIGITS && SECRET.matcher(word).matches();
         }
 
-        /** What a server said, such as a redirect, with {@code ?} where an address is none, as servers write it themselves. */
+        /** Replaces leaked secrets in a reply, such as a redirect, with {@code ?}, which servers use for an unknown address. */
         public static String hiddenIn(String text) {
             return BEFORE_A_PORT
                     .matcher(IN_ITS_PLACE.matcher(text).replaceAll("$1?"))
                     .replaceAll("?");
         }
 
-        /** A reply to CLUSTER NODES with nothing where an address is none, so that each line is whole. */
+        /** Removes leaked secrets from a CLUSTER NODES reply, so that their stray bytes do not break its lines. */
         public static String leftOutOf(String nodes) {
             return hasLongAddress(nodes) ? IN_ITS_PLACE.matcher(nodes).replaceAll("$1") : nodes;
         }
 
-        /** The pattern takes longer than all the rest of reading a reply. An address usually reaches its first colon much sooner than such a secret. */
+        /** A cheap test that avoids the slow pattern: whether the first colon of some line comes late enough for a secret. */
         private static boolean hasLongAddress(String nodes) {
             for (int line = 0; line < nodes.length(); line++) {
                 int colon = nodes.indexOf(':', line);

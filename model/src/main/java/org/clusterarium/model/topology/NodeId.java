@@ -30,7 +30,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
         return value.substring(0, 8);
     }
 
-    /** Written out, as is the hash: ids are looked up everywhere, and what a record links by itself at its first use delays short programs. */
+    /** Hand-written, like hashCode: ids are used everywhere, and linking a record's generated methods at first use slows down short programs. */
     @Override
     public boolean equals(Object other) {
         return this == other || other instanceof NodeId && value.equals(((NodeId) other).value);

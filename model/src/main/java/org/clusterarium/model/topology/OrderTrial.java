@@ -4,11 +4,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a server would answer if Sentinels told it to become the master, or to follow a new one ({@code sentinel.c}, sentinelSendSlaveOf). It is asked without
- * changing anything.
+ * A dry-run check whether a server would accept a Sentinel's commands to become master or follow a new one ({@code sentinel.c}, sentinelSendSlaveOf).
  *
- * @param user the user of the Sentinels there; empty if unknown
- * @param denied rights that this user lacks, in the words of ACL rules
+ * @param user the Sentinels' user on that server; empty if unknown
+ * @param denied permissions that this user lacks, named as in ACL rules
  * @param missing commands that the server does not have under their usual names
  * @param isEmpty whether it is a replica without keys and without a link, while its master has keys
  */

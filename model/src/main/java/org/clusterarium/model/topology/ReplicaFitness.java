@@ -17,7 +17,7 @@ public enum ReplicaFitness {
     SILENT,
     /** Its {@code replica-priority} is 0: it shall never take over. */
     NEVER,
-    /** What it told of itself is too old. */
+    /** The Sentinel's last INFO from it is too old. */
     UNREAD,
     /** It lost its master long ago, so that too much would be missing. */
     OLD_DATA;
@@ -33,7 +33,7 @@ public enum ReplicaFitness {
             .thenComparing(replica -> replica.instance().id().isEmpty())
             .thenComparing(replica -> replica.instance().id().toLowerCase(Locale.ROOT));
 
-    /** The fitness of a replica, by what the Sentinel says that knows this master. */
+    /** The fitness of a replica, according to one Sentinel's report on its master. */
     public static ReplicaFitness of(ReplicaReport replica, MasterReport master) {
         InstanceReport instance = replica.instance();
         boolean isDown = master.instance().state() != DownState.UP;
@@ -64,10 +64,7 @@ public enum ReplicaFitness {
                 .toList();
     }
 
-    /**
-     * The first choice, and those that may be ahead of it when the master dies: while they follow it, each was read at another moment, so that a few
-     * bytes more say nothing.
-     */
+    /** The first choice, and the replicas that may be ahead of it when the master dies. Offsets of linked replicas are read at different times, so they do not decide. */
     static List<ReplicaReport> firstChoices(MasterReport master) {
         List<ReplicaReport> successors = promotableReplicas(master);
         return successors.stream()

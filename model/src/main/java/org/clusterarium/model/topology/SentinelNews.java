@@ -5,20 +5,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An event that a Sentinel published, taken apart ({@code sentinel.c}, sentinelEvent): {@code <type> <name> <ip> <port>}, then {@code @ <master> <ip> <port>}
- * unless it is about the master itself, then the details of the event.
+ * A parsed Sentinel event ({@code sentinel.c}, sentinelEvent): {@code <type> <name> <ip> <port>}, then {@code @ <master> <ip> <port>} unless it is about the master
+ * itself, then the details of the event.
  *
  * @param event such as {@code +sdown}
  * @param type {@code master}, {@code slave} or {@code sentinel}; empty for events without an instance
  * @param subject the instance that it is about
- * @param rest what else it says
+ * @param rest the remaining text
  */
 public record SentinelNews(String event, String type, Optional<NodeAddress> subject, String rest) {
     private static final Pattern INSTANCE = Pattern.compile(
             "(master|slave|sentinel) (\\S+) (\\S+) ([0-9]{1,5})(?: @ (\\S+) \\S+ [0-9]{1,5})?(?: (.*))?");
     private static final Pattern SWITCH = Pattern.compile("(\\S+) \\S+ [0-9]{1,5} (\\S+) ([0-9]{1,5})");
 
-    /** {@code +switch-master <name> <old ip> <old port> <new ip> <new port>} is about the new master. */
+    /** Parses an event. The subject of {@code +switch-master <name> <old ip> <old port> <new ip> <new port>} is the new master. */
     public static SentinelNews of(String event, String text) {
         Matcher instance = INSTANCE.matcher(text);
         if (instance.matches()) {

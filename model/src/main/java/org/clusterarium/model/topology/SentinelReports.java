@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 
 /**
- * What the Sentinels of a deployment say, each for itself: a failover is nothing but several opinions.
+ * The reports of all Sentinels of a deployment. They are kept separate, because Sentinels can disagree.
  *
  * @param all in order of address
- * @param trials what servers would answer to orders of Sentinels, by server; those that were not asked are absent
+ * @param trials whether each server would accept the Sentinels' failover commands; servers that were not checked are absent
  */
 public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> trials) {
     public static final SentinelReports EMPTY = new SentinelReports(List.of());
 
-    /** An opinion and whose it is. */
+    /** One Sentinel's report on one master. */
     public record Opinion(SentinelReport sentinel, MasterReport master) {}
 
     public SentinelReports {
@@ -31,12 +31,12 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
         trials = Map.copyOf(trials);
     }
 
-    /** Without trials. */
+    /** Creates reports without promotion checks. */
     public SentinelReports(List<SentinelReport> all) {
         this(all, Map.of());
     }
 
-    /** Returns a copy with what servers would answer to orders of Sentinels. */
+    /** Returns a copy with the results of the servers' promotion checks. */
     public SentinelReports with(Map<NodeId, OrderTrial> orders) {
         return new SentinelReports(all, orders);
     }
@@ -61,7 +61,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
         return List.copyOf(names);
     }
 
-    /** What the Sentinels that answer say of a master. */
+    /** The reports on a master from all Sentinels that reply. */
     public List<Opinion> opinions(String master) {
         List<Opinion> opinions = new ArrayList<>();
         for (SentinelReport one : all) {
@@ -72,10 +72,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
         return opinions;
     }
 
-    /**
-     * The report of a Sentinel that others count among those of a master, if it answers and does not watch this server: then it does not
-     * vote. So it is after it has lost its file, or was given a wrong address.
-     */
+    /** The report of a peer Sentinel that replies but does not monitor this master, and so does not vote. This happens after it lost its file or got a wrong address. */
     public Optional<SentinelReport> idle(InstanceReport sentinel, MasterReport master) {
         String address = sentinel.address().hostAndPort();
         return all.stream()
@@ -84,7 +81,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                 .findFirst();
     }
 
-    /** Sentinels ask each other about an address. After a failover the one with the older epoch is corrected, if both hear each other at some server. */
+    /** Whether two reports are about the same master. Sentinels compare addresses; after a failover the older epoch is corrected if both monitor a common server. */
     private static boolean isSame(MasterReport one, MasterReport other) {
         InstanceReport server = one.instance();
         boolean isCorrected = one.configEpoch() != other.configEpoch()
@@ -95,7 +92,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                 || one.name().equals(other.name()) && (isCorrected || isSameProcess);
     }
 
-    /** Returns the opinion without the votes that will not come. */
+    /** Returns the opinion with the peers that will not vote marked as down. */
     Opinion voting(Opinion opinion) {
         MasterReport master = opinion.master();
         return new Opinion(
@@ -131,7 +128,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                 .findFirst();
     }
 
-    /** Another name than this one under which the server is watched, which should not be. */
+    /** Another master name under which the server is also monitored, which is a misconfiguration. */
     public Optional<String> otherName(String name, NodeAddress server) {
         return masterNames().stream()
                 .filter(other -> !other.equals(name))
@@ -141,7 +138,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                 .findFirst();
     }
 
-    /** Where the servers are that are watched, the masters first. */
+    /** The addresses of the monitored servers, masters first. */
     public List<NodeAddress> servers() {
         List<NodeAddress> servers = new ArrayList<>();
         List<NodeAddress> replicas = new ArrayList<>();
@@ -158,8 +155,8 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /**
-     * What the Sentinels will say when servers and Sentinels have died and the others have noticed it. Of a master it stays as it was, so that {@link FailoverOutlook}
-     * tells whether it would be replaced.
+     * Predicts the reports after the given servers and Sentinels have died. Masters stay unchanged, so that {@link FailoverOutlook} shows whether they would be
+     * replaced.
      */
     public SentinelReports after(Predicate<NodeAddress> died) {
         return new SentinelReports(
@@ -229,16 +226,16 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /**
-     * What one Sentinel said when it was asked last.
+     * The latest report of one Sentinel.
      *
-     * @param address where the others know it
-     * @param id its own; also known of one that never answered, if others tell it
-     * @param runId of its process: tells two Sentinels with one id from one with two addresses
-     * @param answers whether it answered the last time; if not, the rest is from before, or missing
-     * @param asOfMicros when it said so, by the deployment's clock; 0 for never
+     * @param address the address under which the other Sentinels know it
+     * @param id its id; other Sentinels may supply it if this one never replied
+     * @param runId of its process; distinguishes two Sentinels with one id from one Sentinel with two addresses
+     * @param answers whether it replied to the last poll; if not, the other values are stale or missing
+     * @param asOfMicros when it last replied, by the deployment's clock; 0 for never
      * @param inTilt whether its clock jumped or it was stopped, so that it decides nothing for 30 seconds
      * @param version product and number, empty if unknown
-     * @param masters that it watches, in order of name
+     * @param masters the masters that it monitors, in order of name
      */
     public record SentinelReport(
             NodeAddress address,
@@ -263,7 +260,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
             return new SentinelReport(address, id, runId, answers, asOfMicros, inTilt, version, others);
         }
 
-        /** Returns the report for when the Sentinel answers no more. */
+        /** Returns a copy that is marked as not replying. */
         public SentinelReport fallenSilent() {
             return new SentinelReport(address, id, runId, false, asOfMicros, inTilt, version, masters);
         }

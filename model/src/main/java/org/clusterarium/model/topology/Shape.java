@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** How the servers of a deployment belong together. Only the code that reads their answers names one; all else asks what it {@link #has}. */
+/** The kind of deployment that the servers form. Only the code that parses their replies names a shape; all other code asks what it {@link #has}. */
 public enum Shape {
     CLUSTER(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.EPOCHS),
     /** A cluster of which only logs are known: they do not say who owns which slots. */
@@ -32,7 +32,7 @@ public enum Shape {
         return capabilities.containsAll(needed);
     }
 
-    /** What servers form together that see themselves so: one with company makes company of all, and a node of a cluster makes a cluster. */
+    /** Combines the shapes that single servers report: a cluster wins over replication, and replication over standalone. */
     public static Shape together(Stream<Shape> shapes) {
         return shapes.min(Comparator.naturalOrder()).orElse(UNKNOWN);
     }

@@ -37,7 +37,7 @@ public final class ShardNumbering {
         return slots.getOrDefault(shard, SlotSet.EMPTY);
     }
 
-    /** The numbering of the topology that came after. */
+    /** Returns the numbering for the next topology. */
     public ShardNumbering next(ClusterTopology topology) {
         List<ClusterNode> owners = topology.masters().stream()
                 .filter(topology::isServing)
@@ -62,7 +62,7 @@ public final class ShardNumbering {
         return numbers.equals(next) && slots.equals(nextSlots) ? this : new ShardNumbering(next, nextSlots);
     }
 
-    /** A few moved slots then change neither the order nor the colours. */
+    /** The first slot of the master's largest range. Sorting by it keeps the order and the colours stable when a few slots move. */
     private static int largestRangeStart(ClusterNode owner) {
         return owner.slots().ranges().stream()
                 .max(Comparator.comparingInt(SlotRange::size))

@@ -18,6 +18,8 @@ public final class SlotLoad {
     }
 
     /**
+     * Creates a load from the weight of each slot.
+     *
      * @param perSlot 16384 values from 0 to {@link #MAX_PER_SLOT}
      * @throws IllegalArgumentException for any other array
      */

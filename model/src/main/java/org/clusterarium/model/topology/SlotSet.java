@@ -15,7 +15,7 @@ public final class SlotSet {
     public static final SlotSet ALL = of(new SlotRange(0, HashSlot.COUNT - 1));
 
     private final BitSet bits;
-    /** Computed when first asked for: a set that is told again and again is described once. */
+    /** Computed lazily and cached, because the same set is reported again and again. */
     private @Nullable List<SlotRange> ranges;
     /** Computed when first asked for; 0 until then. */
     private int hash;
@@ -38,7 +38,7 @@ public final class SlotSet {
     }
 
     public static SlotSet ofRanges(Collection<SlotRange> ranges) {
-        // no larger than its highest slot needs: each node tells the slots of all others
+        // grow only to the highest slot: every node's view holds the slots of all other nodes
         BitSet bits = new BitSet(0);
         ranges.forEach(range -> bits.set(range.first(), range.last() + 1));
         return new SlotSet(bits);
@@ -78,7 +78,7 @@ public final class SlotSet {
         return bits.stream();
     }
 
-    /** Most nodes of a large cluster have none: empty sets cost nothing here and below. */
+    /** The union. Set operations copy nothing for empty sets, because many nodes of a large cluster have no slots. */
     public SlotSet plus(SlotSet other) {
         if (other.isEmpty() || isEmpty()) {
             return isEmpty() ? other : this;
@@ -147,7 +147,7 @@ public final class SlotSet {
     }
 
     /**
-     * Slots as they are typed: numbers and ranges, separated by commas or blanks, such as {@code 5, 100-200}.
+     * Parses slots as a user types them: numbers and ranges, separated by commas or blanks, such as {@code 5, 100-200}.
      *
      * @throws IllegalArgumentException whose message is the word that cannot be read
      */

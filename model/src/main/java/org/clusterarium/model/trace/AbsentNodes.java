@@ -20,7 +20,11 @@ final class AbsentNodes {
     private final Map<NodeId, State> states = new LinkedHashMap<>();
     private final Set<NodeId> mustSynchronise = new LinkedHashSet<>();
 
-    /** @param lostItsData whether it must be synchronised by its master before it is back */
+    /**
+     * Marks a node as taken down by a fault.
+     *
+     * @param lostItsData whether it must be synchronised by its master before it is back
+     */
     void hit(NodeId node, boolean lostItsData) {
         states.put(node, State.AWAY);
         if (lostItsData) {

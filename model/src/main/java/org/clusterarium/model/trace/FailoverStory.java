@@ -10,18 +10,18 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 
 /**
- * What happened since a fault, each thing told once: a pure function of a timeline and a moment.
+ * The steps of an incident since its fault, without duplicates. A pure function of a timeline and a moment.
  *
  * @param startMicros moment of the fault
  * @param steps of all shards, in order of time
  */
 public record FailoverStory(long startMicros, List<StoryStep> steps) {
-    /** Faults at most this far apart are one blow and one story. */
+    /** Faults at most this far apart count as one incident with one story. */
     public static final long ONE_BLOW_MICROS = 1_000_000;
 
     private static final long FIRST_LOOK_BACK_MICROS = 60_000_000;
     private static final long ONE_TROUBLE_MICROS = 60_000_000;
-    /** Signs that are further apart are two troubles, if all was well between them. */
+    /** Symptoms further apart than this belong to separate incidents, if the deployment was healthy between them. */
     private static final long ONE_STEP_MICROS = 10_000_000;
 
     private static final Set<String> SENTINEL_SIGNS =
@@ -32,8 +32,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     }
 
     /**
-     * The story of the last fault at or before the moment, as far as it is known at the moment. Without injected faults it begins with the first sign of the last
-     * trouble. Empty if there was neither.
+     * The story of the last fault at or before the moment, as far as it is known at the moment. Without injected faults it begins with the first symptom of the last
+     * incident. Empty if there was neither.
      */
     public static Optional<FailoverStory> latest(Timeline timeline, long nowMicros) {
         long lookBack = FIRST_LOOK_BACK_MICROS;
@@ -97,7 +97,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return nowMicros == Long.MAX_VALUE ? nowMicros : nowMicros + 1;
     }
 
-    /** When the last trouble began: signs that follow each other closely belong together, and so do all signs of one outage. */
+    /** When the last incident began. Symptoms that follow each other closely belong together, and so do all symptoms of one outage. */
     private static OptionalLong firstSign(Timeline timeline, List<TraceEvent> events) {
         OptionalLong first = OptionalLong.empty();
         boolean isSure = false;
@@ -155,7 +155,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                 .anyMatch(status -> status != null && !status.reachable());
     }
 
-    /** When the last blow among the events began; repairs do not count. */
+    /** When the last group of nearly simultaneous faults began; repairs do not count. */
     public static OptionalLong lastFault(List<TraceEvent> events) {
         OptionalLong start = OptionalLong.empty();
         for (int i = events.size() - 1; i >= 0; i--) {

@@ -16,18 +16,17 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
 
 /**
- * Concludes which bus messages were exchanged between two polls of a cluster whose bus is not observed. A PONG that CLUSTER NODES dates later than
- * before has arrived at that moment and answers a PING; times in whole seconds are hearsay from gossip ({@code cluster.c},
- * clusterProcessGossipSection) and prove nothing. A pending PING was sent when it says; while its receiver is held for dead it counts as lost.
- * FAIL, FAILOVER_AUTH_REQUEST and FAILOVER_AUTH_ACK, which are rare, are concluded from the counters of CLUSTER INFO. All of it is
- * {@link Evidence#INFERRED}. Where nodes tell their bus connections (CLUSTER LINKS), a new one without an answer is a PING that was sent when it was made
- * ({@code cluster.c}, clusterLinkConnectHandler). Of the many PINGs between two polls only the latest of each link is seen. Not thread-safe.
+ * Infers the bus messages between two polls of a cluster whose bus is not observed. A newer PONG time in CLUSTER NODES means that a PING was answered at that time.
+ * Times in whole seconds come from gossip ({@code cluster.c}, clusterProcessGossipSection) and prove nothing. A pending PING counts as lost while its receiver is
+ * considered down. The rare FAIL, FAILOVER_AUTH_REQUEST and FAILOVER_AUTH_ACK are inferred from the counters of CLUSTER INFO. All results are
+ * {@link Evidence#INFERRED}. A new, unanswered link in CLUSTER LINKS means a PING sent when it was created ({@code cluster.c}, clusterLinkConnectHandler). Only the
+ * latest PING of each link between two polls is seen. Not thread-safe.
  */
 public final class GossipInference {
-    /** Most messages concluded from one poll: the latest are kept. */
+    /** The maximum number of messages inferred from one poll; the latest are kept. */
     static final int MAX_PER_POLL = 1_000;
 
-    /** How long a message is taken to travel, in microseconds: it is not measured. */
+    /** The assumed travel time of a message in microseconds; it is not measured. */
     static final long FLIGHT_MICROS = 500;
 
     private static final long WHOLE_SECOND_MILLIS = 1_000;
@@ -37,12 +36,12 @@ public final class GossipInference {
     private final Map<NodeId, Known> known = new TreeMap<>();
 
     /**
-     * What one node said in a poll.
+     * One node's replies in a poll.
      *
      * @param askedMicros when it answered, by our clock
      * @param view its CLUSTER NODES, with times
      * @param sent its counters of messages sent since its start
-     * @param links its bus connections; empty if it does not tell
+     * @param links its bus connections; empty if it does not report them
      */
     public record Testimony(
             NodeId observer,
@@ -58,7 +57,7 @@ public final class GossipInference {
         private final Map<NodeId, Long> links = new TreeMap<>();
         private Map<BusMessageType, Long> sent = Map.of();
         private long askedMicros;
-        /** By how much our clock is ahead of the observer's, at most: no pong can arrive after the answer that tells of it. */
+        /** An upper bound on how far our clock is ahead of the observer's: no pong can arrive after the reply that reports it. */
         private long aheadMicros = Long.MAX_VALUE;
     }
 
@@ -94,7 +93,7 @@ public final class GossipInference {
         }
     }
 
-    /** Runs before the pongs are noted: a peer that has answered since needs no second PING. */
+    /** Infers a PING for each new outgoing link, unless the peer has replied since. Runs before the pongs are recorded. */
     private static void connected(Known before, Testimony testimony, List<BusTraffic> messages) {
         Map<NodeId, ClusterNode> peers = testimony.view().byId();
         for (BusLink link : testimony.links()) {
@@ -136,7 +135,7 @@ public final class GossipInference {
         }
     }
 
-    /** A PING without an answer is told once, when its receiver is held for dead: until then its PONG may be on the way. */
+    /** Reports an unanswered PING once, when its receiver is considered down. Until then its PONG may still arrive. */
     private static void pending(
             Known before, Testimony testimony, ClusterNode peer, boolean isFirst, List<BusTraffic> messages) {
         boolean isDead = peer.has(NodeFlag.PFAIL) || peer.has(NodeFlag.FAIL);
@@ -176,7 +175,7 @@ public final class GossipInference {
         }
     }
 
-    /** Who asked for votes since the poll before: a vote goes to the candidate, and is told only while there is but one. */
+    /** The nodes that asked for votes since the previous poll. Votes are only inferred if there is exactly one candidate. */
     private List<NodeId> candidates(List<Testimony> poll) {
         return poll.stream()
                 .filter(testimony -> {

@@ -7,10 +7,10 @@ import org.clusterarium.model.trace.TraceEvent.KeyCommand;
 import org.clusterarium.model.trace.TraceEvent.KeyReply;
 
 /**
- * The latest command of a {@link KeyTrail}, slowed down for the eye. Its real way takes a millisecond. Times are microseconds of the deployment's clock.
+ * The slow-motion animation of the latest command of a {@link KeyTrail}, which really takes a millisecond. Times are microseconds of the deployment's clock.
  *
  * @param legs in their order; never empty
- * @param isCutShort whether a fault came after the command. The legs would then show what is no longer so
+ * @param isCutShort whether a fault came after the command. The legs would then be out of date
  */
 public record KeyJourney(List<Leg> legs, boolean isCutShort) {
     /** The duration of each leg, and of a copy on its way to another node. */
@@ -24,14 +24,22 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
         TO_CLIENT
     }
 
-    /** @param hop the command, with its answer if it has one */
+    /**
+     * One animated step of the command or its reply.
+     *
+     * @param hop the command, with its reply if it has one
+     */
     public record Leg(Direction way, KeyCommand hop, long leavesMicros) {
         public long arrivesMicros() {
             return leavesMicros + LEG_MICROS;
         }
     }
 
-    /** @param hasSlots false outside a cluster */
+    /**
+     * Builds the animation of a trail's latest command.
+     *
+     * @param hasSlots false outside a cluster
+     */
     public static KeyJourney of(KeyTrail trail, boolean hasSlots) {
         List<Leg> legs = new ArrayList<>();
         long startMicros = trail.hops().getFirst().sentMicros();

@@ -12,9 +12,9 @@ import org.clusterarium.model.trace.TraceEvent.KeyCommand;
  * Where the key that a user follows is at a moment, and how it got there. It is a pure function of the events of a timeline.
  *
  * @param hops of the latest command: one for each node to which the client sent it. Never empty
- * @param copies what each node had when it told it last
- * @param write the latest one that a node has acknowledged
- * @param loss of that write
+ * @param copies the value that each node last reported
+ * @param write the latest write that a node has acknowledged
+ * @param loss present if that write was lost
  * @param lastFaultMicros when a fault began or ended last; {@link Long#MIN_VALUE} if none did since the key is followed
  * @param lastEventMicros the same for any event that is not about the key
  */
@@ -25,7 +25,11 @@ public record KeyTrail(
         Optional<Loss> loss,
         long lastFaultMicros,
         long lastEventMicros) {
-    /** @param latest its answer, or the command itself while it has none */
+    /**
+     * One sending of the command to a node.
+     *
+     * @param latest its reply, or the command itself while it has none
+     */
     public record Hop(long sentMicros, KeyCommand latest) {}
 
     /**
@@ -37,7 +41,11 @@ public record KeyTrail(
      */
     public record Copy(Optional<String> value, Optional<String> before, long sinceMicros, Optional<NodeId> source) {}
 
-    /** @param value empty for DEL */
+    /**
+     * A write that a node has acknowledged.
+     *
+     * @param value empty for DEL
+     */
     public record Write(NodeId acknowledgedBy, Optional<String> value) {}
 
     /**
@@ -48,7 +56,7 @@ public record KeyTrail(
      */
     public record Loss(long timeMicros, NodeId master) {}
 
-    /** Empty if no key is followed until that moment. */
+    /** The trail at a moment; empty if no key was followed until then. */
     public static Optional<KeyTrail> at(Timeline timeline, long nowMicros) {
         KeyTrailBuilder builder = new KeyTrailBuilder();
         timeline.events(Long.MIN_VALUE, nowMicros + 1).forEach(builder::add);
@@ -68,7 +76,7 @@ public record KeyTrail(
         return hops.getLast().latest();
     }
 
-    /** The nodes that had the followed write when they told it last; without a write, all that had the key. */
+    /** The nodes that last reported the value of the followed write; without a write, all nodes that had the key. */
     public List<NodeId> holders() {
         return copies.entrySet().stream()
                 .filter(copy -> copy.getValue().value().isPresent()
@@ -77,7 +85,7 @@ public record KeyTrail(
                 .toList();
     }
 
-    /** Whether this is something else than the followed write has set. */
+    /** Whether the value differs from the one that the followed write has set. */
     public boolean isStale(Optional<String> value) {
         return write.filter(known -> !known.value().equals(value)).isPresent();
     }

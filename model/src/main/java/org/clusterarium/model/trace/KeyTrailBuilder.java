@@ -18,7 +18,7 @@ import org.clusterarium.model.trace.TraceEvent.KeyReply;
 
 /** Makes a {@link KeyTrail} from events in their order. */
 final class KeyTrailBuilder {
-    /** A client follows a redirection sooner. The same command after a longer time is a new one. */
+    /** A client follows a redirect within this time. The same command sent later counts as a new one. */
     private static final long REDIRECTION_MICROS = 1_000_000;
 
     private final List<Hop> hops = new ArrayList<>();
@@ -150,7 +150,7 @@ final class KeyTrailBuilder {
         return write.filter(known -> known.value().equals(copy.value())).isPresent();
     }
 
-    /** Returns whether that is news. */
+    /** Records a node's value and returns whether it changed. */
     private boolean change(NodeId node, Optional<String> value, long micros, Optional<NodeId> source) {
         Optional<String> before = Optional.ofNullable(copies.get(node)).flatMap(Copy::value);
         if (!before.equals(value)) {

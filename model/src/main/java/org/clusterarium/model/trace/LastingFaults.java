@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import org.clusterarium.model.deployment.Fault;
 
 /**
- * What faults have made of the network, the disks and the clocks of a lab.
+ * The faults that are still in effect on the network, the disks and the clocks of a lab.
  *
- * @param all each about a subject of its own, the latest first
+ * @param all at most one for each subject, the latest first
  */
 public record LastingFaults(List<Fault.Lasting> all) {
     public static final LastingFaults NONE = new LastingFaults(List.of());
@@ -19,7 +19,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
         all = List.copyOf(all);
     }
 
-    /** As it was at a moment; for a simulation that began with other weather, as far as it was changed since. */
+    /** The faults in effect at a moment. Network conditions with which a simulation began are not included, only later changes. */
     public static LastingFaults at(Timeline timeline, long timeMicros) {
         List<Fault.Lasting> lasting = new ArrayList<>();
         Set<String> settled = new HashSet<>();
@@ -40,7 +40,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
         return new LastingFaults(lasting);
     }
 
-    /** Between all hosts. */
+    /** The network conditions between all hosts. */
     public Fault.Weather weather() {
         return all.stream()
                 .filter(Fault.Weather.class::isInstance)
@@ -63,7 +63,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
         return all.stream().filter(fault -> fault.isAbout(host)).toList();
     }
 
-    /** What cuts a host off as well, or connects it again. */
+    /** The fault that toggles whether the host is cut off, and leaves the other hosts as they are. */
     public Fault turning(String host) {
         Set<String> others = new TreeSet<>(cutOff());
         if (!others.remove(host)) {

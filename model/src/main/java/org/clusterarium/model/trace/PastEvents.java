@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * What happened before the recording began: of such moments nothing is known but these events.
+ * Events from before the recording began. Nothing else is known about that time.
  *
  * @param events in the order in which they were written down, which is nearly that of time
  * @param addresses of the nodes that they are about, as they were last

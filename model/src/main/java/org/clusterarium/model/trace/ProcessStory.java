@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
 
-/** The steps of a story that no event tells: why a process ended, and what it came back with. */
+/** Derives the story steps that no event reports: why a process ended, and how much data it came back with. */
 final class ProcessStory {
     /** An event can be earlier than the poll that shows it, and a kill earlier than the end of the process. */
     private static final long NEAR_MICROS = 3_000_000;

@@ -40,7 +40,7 @@ public final class RecordedTimeline implements Timeline {
         counter = new TrafficCounter(budget.countedSeconds());
     }
 
-    /** A timeline that goes on from the past of another, as it was up to a moment. */
+    /** Copies another timeline up to and including a moment. */
     public static RecordedTimeline copyOf(Timeline other, long untilMicros) {
         RecordedTimeline copy = new RecordedTimeline();
         other.snapshots(Long.MIN_VALUE, untilMicros + 1).forEach(copy::append);
@@ -49,7 +49,7 @@ public final class RecordedTimeline implements Timeline {
         return copy;
     }
 
-    /** Appends a snapshot; a late one is put in its place in time. Of large deployments fewer are kept. */
+    /** Appends a snapshot; a late one is put in its place in time. Fewer snapshots are kept for large deployments. */
     public synchronized void append(DeploymentSnapshot snapshot) {
         long nodes = snapshot.topology().nodes().size();
         while (snapshots.size() > 1 && (snapshots.size() + 1) * nodes > mostNodes) {
@@ -59,7 +59,7 @@ public final class RecordedTimeline implements Timeline {
         changed(snapshot.timeMicros());
     }
 
-    /** Forgets all but the newest snapshots and bus messages, and how many messages there were before these snapshots. Other events stay. */
+    /** Drops all but the newest snapshots and bus messages, and the message counts from before these snapshots. Other events stay. */
     public synchronized void shrink(int mostSnapshots, int mostMessages) {
         while (snapshots.size() > mostSnapshots) {
             snapshots.removeOldest();
@@ -87,12 +87,12 @@ public final class RecordedTimeline implements Timeline {
         moves = moves + 1;
     }
 
-    /** Number of events so far, without messages: while it stays the same, nothing happens that people would tell. */
+    /** The number of events so far, excluding bus messages. */
     public long turns() {
         return turns;
     }
 
-    /** Is told of every event that is no message, on the thread that appends it; must not block. */
+    /** Sets the listener that runs for every event except bus messages. It runs on the appending thread and must not block. */
     public void setOnTurn(Runnable listener) {
         onTurn = listener;
     }
@@ -118,7 +118,7 @@ public final class RecordedTimeline implements Timeline {
     }
 
     /**
-     * Marks a message that was appended in flight as dead on the way.
+     * Marks a message that was appended in flight as lost.
      *
      * @param inFlight equal to what was appended
      * @return false if it is not (or no longer) in the timeline

@@ -16,7 +16,7 @@ final class RefusalStory {
         this.timeline = timeline;
     }
 
-    /** Empty if the event is no news. */
+    /** The story step for the event; empty if it changes nothing. */
     Optional<StoryStepBuilder> of(TraceEvent.Refusing event) {
         NodeId master = event.master();
         if (event.reason().isEmpty()) {

@@ -20,7 +20,7 @@ import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
 final class SentinelStory {
     private final Timeline timeline;
 
-    /** Pairs of a Sentinel and an address that it has called down. Its next report comes too late for the story. */
+    /** Pairs of a Sentinel and an address that it has marked as down. Tracked from events, because its next report comes too late for the story. */
     private final Set<List<Object>> down = new HashSet<>();
 
     private final Set<NodeId> promoters = new HashSet<>();
@@ -81,7 +81,11 @@ final class SentinelStory {
                         .count(master.usableSentinels(), master.neededSentinels()));
     }
 
-    /** @param chosen empty if the Sentinel found no replica */
+    /**
+     * Adds a step for each replica that the Sentinel did not choose.
+     *
+     * @param chosen empty if the Sentinel found no replica
+     */
     private static void passedOver(
             SentinelSaid said, MasterReport master, Optional<ReplicaReport> chosen, List<StoryStepBuilder> steps) {
         for (ReplicaReport other : master.replicas()) {

@@ -9,7 +9,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** A master beside its former replica, which is a master too. */
+/** Detects split brain: a master and its former replica are both masters. */
 public final class SplitBrain {
     /** An event can be earlier than the poll that shows it. */
     private static final long POLL_MICROS = 3_000_000;
@@ -24,7 +24,7 @@ public final class SplitBrain {
                         && bothWrite(promoted.formerMaster(), promoted.node(), shown));
     }
 
-    /** The step of a story, if both are masters after the event. */
+    /** A split-brain story step, if both nodes are masters after the event. */
     static Optional<StoryStepBuilder> between(NodeId former, NodeId successor, TraceEvent event, Timeline timeline) {
         List<DeploymentSnapshot> polls =
                 timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
@@ -42,7 +42,7 @@ public final class SplitBrain {
                 : Optional.empty();
     }
 
-    /** Whether nothing but a person can end a split brain here. */
+    /** Whether neither a cluster nor Sentinels exist, so that only an operator can end a split brain. */
     static boolean isUnwatched(DeploymentSnapshot snapshot) {
         return !snapshot.topology().has(Capability.SHARDS)
                 && snapshot.sentinels().isEmpty();

@@ -33,7 +33,7 @@ import org.clusterarium.model.trace.TraceEvent.Synchronised;
 import org.clusterarium.model.trace.TraceEvent.VoteCounted;
 import org.clusterarium.model.trace.TraceEvent.VoteGranted;
 
-/** Turns events in order of time into a {@link FailoverStory}: remembers what was told, so that each thing is told once. */
+/** Builds a {@link FailoverStory} from events in time order, leaving out duplicate steps. */
 final class StoryBuilder {
     private static final int MILLI_MICROS = 1_000;
     private static final long NEXT_POLL_MICROS = 3_000_000;
@@ -82,7 +82,7 @@ final class StoryBuilder {
         }
     }
 
-    /** Looks ahead: a vote that some candidate counted is told when it was counted, not when it was granted. */
+    /** Looks ahead for counted votes, which appear in the story when they were counted, not when they were granted. */
     void prepare(List<TraceEvent> events) {
         for (TraceEvent event : events) {
             if (event instanceof VoteCounted vote) {
@@ -161,7 +161,7 @@ final class StoryBuilder {
         }
     }
 
-    /** A member of a cluster learns of its successor before it accepts writes. */
+    /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
     private void tellBack(NodeId node, TraceEvent event) {
         absent.running(node);
         if (!absent.isAwaited(node)) {
@@ -185,7 +185,7 @@ final class StoryBuilder {
         return line.isPresent();
     }
 
-    /** Why nothing will happen, if it is so. Hosts that are cut off may be the majority themselves: of them nothing is said. */
+    /** Adds why no failover can happen: no live replica, or no majority. Partitions are skipped, because the cut-off hosts may be the majority. */
     private void tellWhoIsLeft(TraceEvent event) {
         if (event instanceof FaultInjected injected && !(injected.fault() instanceof Fault.OfProcesses)) {
             return;
@@ -209,7 +209,7 @@ final class StoryBuilder {
         }
         Voters voters = new Voters(all, living);
         if (all > 1 && !voters.hasMajority()) {
-            // several may be missed in the same look
+            // one poll may find several masters down
             steps.removeIf(step -> step.kind() == StoryKind.NO_MAJORITY
                     && step.timeMicros() == event.timeMicros()
                     && step.count() != voters.living());
@@ -236,7 +236,7 @@ final class StoryBuilder {
         concerns(node);
     }
 
-    /** A shard has a story of its own once something befalls its master. */
+    /** Starts tracking a shard once its master is affected. */
     private void concerns(NodeId master) {
         if (slotsOfMaster.containsKey(master)) {
             shards.putIfAbsent(master, Optional.empty());
@@ -266,7 +266,7 @@ final class StoryBuilder {
         }
     }
 
-    /** Suspicions of replicas lead to nothing: they are told only where no master is left. */
+    /** Whether the observer's suspicion belongs in the story. Those of replicas have no effect, so they appear only if no master is left. */
     private boolean counts(NodeId observer) {
         List<NodeId> masters = slotsOfMaster.keySet().stream()
                 .map(shard -> shards.getOrDefault(shard, Optional.empty()).orElse(shard))
@@ -327,7 +327,7 @@ final class StoryBuilder {
         covered = event.coveredSlots();
     }
 
-    /** At the end of each failover, one poll can find some masters back and others not yet. That is not worth a sentence. */
+    /** Whether the next poll confirms the coverage. At the end of a failover one poll can find only some masters back, which is not worth a step. */
     private boolean lasts(CoverageChanged change) {
         return timeline.snapshots(change.timeMicros() + 1, change.timeMicros() + NEXT_POLL_MICROS).stream()
                 .findFirst()
@@ -389,7 +389,7 @@ final class StoryBuilder {
         shardOf.put(event.node(), shard);
     }
 
-    /** A replica that comes back to the master it always had is no news beside its return. */
+    /** Adds a step for a node that became a replica, unless it only returned to the master that it had before. */
     private void tellReplica(BecameReplica event) {
         boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
                 .flatMap(ClusterNode::masterId)

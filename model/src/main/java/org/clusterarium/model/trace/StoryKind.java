@@ -1,6 +1,6 @@
 package org.clusterarium.model.trace;
 
-/** What a {@link StoryStep} tells. */
+/** The kind of a {@link StoryStep}. */
 public enum StoryKind {
     /** A fault was injected: {@code fault}. */
     FAULT,
@@ -54,11 +54,11 @@ public enum StoryKind {
     REPLICA_FOLLOWS,
     /** {@code actor} was away and is back, as a replica of {@code subject}. */
     RETURNED_AS_REPLICA,
-    /** {@code actor} has everything of {@code subject} again after a full copy that took {@code durationMicros}. */
+    /** {@code actor} finished a full sync from {@code subject}, which took {@code durationMicros}. */
     SYNCHRONISED_FULLY,
-    /** {@code actor} has everything of {@code subject} again by what it had missed, in {@code durationMicros}. */
+    /** {@code actor} finished a partial resync from {@code subject}, which took {@code durationMicros}. */
     SYNCHRONISED_PARTIALLY,
-    /** Every node that was away is back and in step: {@code count} nodes. */
+    /** Every node that was away is back and in sync: {@code count} nodes. */
     ALL_RETURNED,
     /** The Sentinel {@code actor} published {@code news}, such as {@code +sdown} or its vote. */
     SENTINEL_EVENT,

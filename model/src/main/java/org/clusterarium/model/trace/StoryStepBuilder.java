@@ -7,7 +7,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelNews;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link StoryStep} in the making. */
+/** Builds a {@link StoryStep}. */
 final class StoryStepBuilder {
     private final StoryKind kind;
     private final long timeMicros;

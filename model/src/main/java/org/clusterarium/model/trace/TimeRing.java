@@ -21,7 +21,11 @@ final class TimeRing<T> {
     private int head;
     private int size;
 
-    /** @param capacity most elements kept, at least 1 */
+    /**
+     * Creates an empty ring.
+     *
+     * @param capacity the maximum number of elements, at least 1
+     */
     TimeRing(int capacity, ToLongFunction<T> time) {
         if (capacity < 1) {
             throw new IllegalArgumentException("Capacity must be positive: " + capacity);
@@ -35,7 +39,11 @@ final class TimeRing<T> {
         return size;
     }
 
-    /** @return false if the ring is full of younger elements and this one was forgotten at once */
+    /**
+     * Inserts an element in time order.
+     *
+     * @return false if the ring is full of newer elements, so that this one was dropped at once
+     */
     boolean add(T element) {
         long moment = time.applyAsLong(element);
         if (size == capacity) {
@@ -86,7 +94,7 @@ final class TimeRing<T> {
     boolean replace(T old, T replacement) {
         long moment = time.applyAsLong(old);
         int first = firstAtOrAfter(moment);
-        // a broadcast has hundreds of messages of one moment, and to compare their contents takes long
+        // try identity first: a broadcast has hundreds of messages with the same time, and equals is slow
         return replace(first, moment, one -> one == old, replacement)
                 || replace(first, moment, old::equals, replacement);
     }

@@ -10,10 +10,10 @@ package org.clusterarium.model.trace;
  * @param countedSeconds seconds for which messages stay counted by type, longer than the messages themselves
  */
 public record TimelineBudget(int trafficMessages, int snapshots, int nodes, int events, int countedSeconds) {
-    /** Some twenty minutes of a busy six-node lab, or eight of 300 servers. */
+    /** Holds about twenty minutes of a busy six-node lab, or eight minutes of 300 servers. */
     public static final TimelineBudget DEFAULT = new TimelineBudget(400_000, 6_000, 150_000, 100_000, 7_200);
 
-    /** However many nodes the snapshots have. */
+    /** Creates a budget without a limit on the nodes in snapshots. */
     public TimelineBudget(int trafficMessages, int snapshots, int events, int countedSeconds) {
         this(trafficMessages, snapshots, Integer.MAX_VALUE, events, countedSeconds);
     }

@@ -22,8 +22,8 @@ public sealed interface TraceEvent {
     /**
      * A cluster bus message.
      *
-     * @param receivedMicros empty while in flight or for ever if it was lost
-     * @param lost known to have died on the way (a fault, a killed receiver)
+     * @param receivedMicros empty while in flight, or if it was lost
+     * @param lost whether it is known to be lost (a fault, a killed receiver)
      * @param sizeBytes length of the whole message
      * @param content empty if the message was not read
      */
@@ -53,7 +53,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** How we know of a message: measured on a tap, or concluded from polling. */
+    /** How we know of a message: measured on a tap, or inferred from polling. */
     enum Evidence {
         EXACT,
         INFERRED
@@ -121,7 +121,7 @@ public sealed interface TraceEvent {
     record ClusterStateChanged(long timeMicros, NodeId observer, boolean ok) implements TraceEvent {}
 
     /**
-     * A Sentinel published an event.
+     * An event that a Sentinel published.
      *
      * @param event its channel, such as {@code +sdown}
      * @param text as the Sentinel wrote it
@@ -129,7 +129,7 @@ public sealed interface TraceEvent {
     @WireName("Sentinel")
     record SentinelSaid(long timeMicros, NodeId sentinel, String event, String text) implements TraceEvent {}
 
-    /** A server of others stopped answering us, or answers again. */
+    /** An external server stopped replying to us, or replies again. */
     @WireName("Answering")
     record Answering(long timeMicros, NodeId node, boolean answers) implements TraceEvent {}
 
@@ -176,7 +176,7 @@ public sealed interface TraceEvent {
         UNANSWERED
     }
 
-    /** What nodes answered when they were asked for the key that the picture follows. Nodes that could not tell are left out. */
+    /** The nodes' replies to a poll for the key that the picture follows. Nodes without a usable reply are left out. */
     @WireName("KeyCopies")
     record KeyCopies(long timeMicros, String key, List<KeyCopy> copies) implements TraceEvent {
         public KeyCopies {

@@ -28,9 +28,7 @@ public interface Deployment {
     /** The present of the deployment's clock in microseconds: wall time for live ones, virtual time for simulations. */
     long nowMicros();
 
-    /**
-     * With every picture, the window tells whether it has been untouched for a while. Figures may then be some seconds old; events never are.
-     */
+    /** Called on every frame with whether the user has been idle for a while. Metrics may then be some seconds old; events never are. */
     default void untouched(boolean isUntouched) {}
 
     /** Everything that was recorded; grows while the deployment lives. */
@@ -41,22 +39,22 @@ public interface Deployment {
         return Optional.empty();
     }
 
-    /** How fast its time goes by, for simulations only: all others live in ours. */
+    /** The clock that controls a simulation's speed; empty for all other deployments. */
     default Optional<SimulationClock> clock() {
         return Optional.empty();
     }
 
-    /** The simulation whose past it shares, for another future of one. */
+    /** The simulation from which this one was forked; empty if it is not a fork. */
     default Optional<Origin> origin() {
         return Optional.empty();
     }
 
-    /** What happened while it was watched before; nothing where it was not recorded. */
+    /** The events from earlier sessions in which it was watched; none if they were not recorded. */
     default PastEvents past() {
         return PastEvents.NONE;
     }
 
-    /** What was recorded of it for a year, under its {@link #name}; for servers of others only. */
+    /** Its recorded history of the last year, stored under its {@link #name}; for external servers only. */
     default Optional<History> history() {
         return Optional.empty();
     }
@@ -71,12 +69,12 @@ public interface Deployment {
         return CommandLog.NONE;
     }
 
-    /** The connection behind it, for servers of others only. */
+    /** The connection behind it, for external servers only. */
     default Optional<RemoteConnection> remote() {
         return Optional.empty();
     }
 
-    /** The work that can be done on it; absent where there is none to do, as in a recording. */
+    /** The operations that can be run on it; absent if there are none, as in a recording. */
     default Optional<Operations> operations() {
         return Optional.empty();
     }
@@ -86,7 +84,7 @@ public interface Deployment {
         return operations().map(Operations::inspection);
     }
 
-    /** The surveys that its monitors share; absent where each monitor asks by itself. */
+    /** The surveys that its monitors share; absent if each monitor polls on its own. */
     default Optional<SharedSurveys> surveys() {
         return Optional.empty();
     }
@@ -101,7 +99,7 @@ public interface Deployment {
         return Optional.empty();
     }
 
-    /** Asks its nodes for more figures than all need all the time; absent where no node can be asked. */
+    /** Polls its nodes for extra metrics on demand; absent if no node can be queried. */
     default Optional<NodeGauge> nodeGauge() {
         return Optional.empty();
     }
@@ -111,7 +109,7 @@ public interface Deployment {
         return Optional.empty();
     }
 
-    /** Looks at single keys, and changes them; absent where no server can be asked, as in a recording or a simulation. */
+    /** Reads and changes single keys; absent where no server can be asked, as in a recording or a simulation. */
     default Optional<KeyService> keys() {
         return Optional.empty();
     }

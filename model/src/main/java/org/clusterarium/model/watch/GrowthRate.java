@@ -2,17 +2,17 @@ package org.clusterarium.model.watch;
 
 import java.util.OptionalLong;
 
-/** How fast a sum grows that a server has counted since its start: what it is now says nothing of today. */
+/** Computes the rate of a cumulative server counter. The total since the server's start says nothing about the current load. */
 public final class GrowthRate {
     private static final double MICROS_PER_SECOND = 1_000_000;
 
     private GrowthRate() {}
 
     /**
-     * By how much it grows in a second.
+     * The growth per second between two samples.
      *
-     * @param micros between the two looks
-     * @return empty if no time has passed, or if the server has begun to count anew
+     * @param micros the time between the samples
+     * @return empty if no time has passed, or if the counter was reset
      */
     public static OptionalLong perSecond(long before, long after, long micros) {
         return micros > 0 && after >= before

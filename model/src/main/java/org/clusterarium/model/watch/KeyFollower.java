@@ -23,14 +23,14 @@ import org.clusterarium.model.trace.TraceEvent.KeyCopy;
 import org.clusterarium.model.trace.TraceEvent.KeyReply;
 
 /**
- * Records what becomes of the key that a user follows in a lab: each command with its answer, and what the nodes say when they are asked for the key.
- * {@link KeyTrail} reads those events. Thread-safe; nothing blocks.
+ * Traces the key that a user follows in a lab: records each command with its reply, and polls the nodes for their value of the key. {@link KeyTrail} reads those
+ * events. Thread-safe; nothing blocks.
  */
 public final class KeyFollower {
     /** Longer keys and values have no room in the picture. */
     public static final int MAX_BYTES = 64;
 
-    /** A node that runs has answered by then. */
+    /** A running node replies within this time. */
     private static final long ANSWER_MICROS = 500_000;
 
     private final RecordedTimeline timeline;
@@ -42,9 +42,11 @@ public final class KeyFollower {
     private long recordedPollMicros;
 
     /**
+     * Creates a follower.
+     *
      * @param timeline of the lab; it may have a key from an earlier run
      * @param client sends the commands of the user
-     * @param onlooker asks for the key
+     * @param onlooker polls the nodes for the key
      */
     public KeyFollower(
             RecordedTimeline timeline, LongSupplier nowMicros, ClusterGateway client, ClusterGateway onlooker) {
@@ -70,7 +72,7 @@ public final class KeyFollower {
         return note(node, commands.getLast(), client.sendAll(node, commands).thenApply(List::getLast));
     }
 
-    /** Notes a command that has just left, if it {@link #follows} such commands. Returns the reply, after it has noted that too. */
+    /** Records a command that was just sent, if it is one that this class {@link #follows}. Returns the reply after recording it too. */
     public CompletionStage<NodeReply> note(NodeAddress address, NodeCommand command, CompletionStage<NodeReply> reply) {
         Optional<ClusterNode> node = latest().topology().nodes().stream()
                 .filter(known -> known.address().hostAndPort().equals(address.hostAndPort()))
@@ -145,7 +147,7 @@ public final class KeyFollower {
                 || master.slots().plus(master.markedSlots()).contains(trail.slot());
     }
 
-    /** READONLY lets a replica answer, and ASKING a master that imports the slot. Others use the connection too. */
+    /** Reads the key from one node. READONLY lets a replica reply, and ASKING an importing master. READWRITE resets the shared connection. */
     private CompletableFuture<Optional<KeyCopy>> ask(ClusterNode node, String key, boolean isCluster) {
         NodeCommand get = NodeCommand.of("GET", key);
         List<NodeCommand> commands = isCluster
@@ -158,7 +160,7 @@ public final class KeyFollower {
                 .toCompletableFuture();
     }
 
-    /** Answers can be overtaken by a later look, or by a write. */
+    /** Records the replies of a poll, unless they are unchanged, or outdated by a later poll or a command. */
     private synchronized void record(KeyTrail asked, List<KeyCopy> copies, long askedMicros) {
         List<Object> news = List.of(asked.latest(), asked.lastFaultMicros(), copies);
         boolean isOvertaken = askedMicros < recordedPollMicros

@@ -2,7 +2,7 @@ package org.clusterarium.model.watch;
 
 import java.util.Optional;
 
-/** Port to the labs that the application can start and end. Nothing blocks; what goes wrong is told in the window. */
+/** Starts and stops the application's labs. Nothing blocks; errors are shown in the window. */
 public interface Labs {
     /** Starts a lab, and shows it when it is there. */
     void start(NewLab wanted);
@@ -10,7 +10,7 @@ public interface Labs {
     /** Whether this is a lab that was started here and can be ended. */
     boolean canEnd(Deployment deployment);
 
-    /** A command line for the servers of a lab; empty for deployments of others. */
+    /** A command line for the servers of a lab; empty for external deployments. */
     default Optional<Terminal> terminal(Deployment deployment) {
         return Optional.empty();
     }

@@ -3,16 +3,16 @@ package org.clusterarium.model.watch;
 import java.util.Optional;
 
 /**
- * A lab that the user wants.
+ * The specification of a lab to start.
  *
  * @param isSimulated whether its time is virtual: it needs no ports then
  * @param masters each with its replicas
- * @param sentinels that watch the masters; nothing to a cluster
+ * @param sentinels that watch the masters; ignored for a cluster
  * @param timeoutMillis after which a silent server counts as failing: {@code cluster-node-timeout}, or {@code down-after-milliseconds}
  * @param seed of a simulation: equal seeds give equal runs; 0 for any
- * @param title by which it is called; empty for a name that tells its shape
+ * @param title its display name; empty to name it after its shape
  * @param port the first one of each host; 0 for the usual one
- * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster. It stands in a lesson, so it is no secret
+ * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster. It is written in a lesson, so it is no secret
  */
 public record NewLab(
         Kind kind,
@@ -50,7 +50,7 @@ public record NewLab(
         /** Empty servers that do not know each other yet, for a cluster that is made by hand. Never simulated. */
         SERVERS;
 
-        /** The usual one of its kind. */
+        /** The default lab of this kind. */
         public NewLab usual() {
             return this == SENTINELS
                     ? new NewLab(this, false, 3, 1, 2, 3, 5_000, 0)

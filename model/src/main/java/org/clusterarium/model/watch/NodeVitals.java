@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.parse.InfoReply;
 
 /**
- * Figures of a server that only matter for a close look. What it does not tell is empty.
+ * Extra metrics of a server for detail views. Values that it does not report are empty.
  *
  * @param clients connected ones, without replicas
  * @param hitRate reads that found a key, from 0 to 1, since its start

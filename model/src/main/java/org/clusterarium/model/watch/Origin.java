@@ -1,9 +1,9 @@
 package org.clusterarium.model.watch;
 
 /**
- * Where a simulation turned off from another.
+ * The point at which a simulation was forked from another.
  *
- * @param from has the same past
- * @param atMicros of the clock of both
+ * @param from the simulation with the same past
+ * @param atMicros the time of the fork, on the clock of both
  */
 public record Origin(Deployment from, long atMicros) {}

@@ -7,7 +7,7 @@ import org.clusterarium.model.history.History;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.trace.Timeline;
 
-/** A recording to watch: its clock stands at its end. */
+/** A recording presented as a deployment. Its clock is fixed at the end of the recording. */
 public final class RecordedDeployment implements Deployment {
     private final Recording recording;
     private final Timeline timeline;
@@ -17,7 +17,7 @@ public final class RecordedDeployment implements Deployment {
         this(recording, Optional.empty());
     }
 
-    /** Some minutes from the history of a deployment, with the way back to its present. */
+    /** Wraps some minutes from the history of a deployment, and keeps a link to the live deployment. */
     public RecordedDeployment(Recording recording, Deployment present) {
         this(recording, Optional.of(present));
     }

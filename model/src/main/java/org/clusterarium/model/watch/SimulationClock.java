@@ -1,26 +1,26 @@
 package org.clusterarium.model.watch;
 
-/** The time of a simulation, which is the user's. All calls are safe from any thread and never block. */
+/** Lets the user control the virtual time of a simulation. All calls are safe from any thread and never block. */
 public interface SimulationClock {
-    /** A speed that leaves it to the computer. */
+    /** The speed value for running without a limit. */
     double AS_FAST_AS_POSSIBLE = Double.POSITIVE_INFINITY;
 
-    /** Virtual seconds for each of ours that are wanted now; 0 while its time stands. A slow computer may reach fewer. */
+    /** The requested speed in virtual seconds per real second; 0 while paused. A slow computer may not reach it. */
     double speed();
 
     /**
-     * Lets time go by.
+     * Runs the simulation at this speed.
      *
      * @param speed above 0, or {@link #AS_FAST_AS_POSSIBLE}; 0 stops it
      */
     void run(double speed);
 
-    /** Goes on, as fast as possible, until the next message is sent or arrives, or something else happens; then time stands. */
+    /** Runs at full speed until the next message is sent or arrives, or another event happens; then pauses. */
     void step();
 
-    /** Goes on, as fast as possible, until something happens that a story would tell, such as a suspicion, a vote or a promotion; then time stands. */
+    /** Runs at full speed until the next event other than a message, such as a suspicion, a vote or a promotion; then pauses. */
     void toNextTurn();
 
-    /** Goes on, as fast as possible, until a moment of its clock; then time stands. Does nothing for a moment that is over. */
+    /** Runs at full speed until this virtual time; then pauses. Does nothing if that time has passed. */
     void runTo(long micros);
 }

@@ -6,7 +6,7 @@ import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What slots held when each was measured last. Immutable. */
+/** The latest measurement of each slot. Immutable. */
 public final class SlotReadings {
     /** The value of a slot that was not measured yet. */
     public static final long UNKNOWN = -1;
@@ -17,13 +17,13 @@ public final class SlotReadings {
     private final boolean estimate;
     private final Optional<Gap> gap;
 
-    /** Why figures are missing for good. */
+    /** Why figures are permanently unavailable. */
     public enum Gap {
-        /** Some server has no CLUSTER SLOT-STATS (Redis 8.2, Valkey 8.0), without which it is unknown. */
+        /** Some server has no CLUSTER SLOT-STATS (Redis 8.2, Valkey 8.0), which this measure needs. */
         NOT_OFFERED,
         /** Some server has {@code cluster-slot-stats-enabled no}. */
         SWITCHED_OFF,
-        /** The user may not ask. */
+        /** The user lacks the permission to query them. */
         DENIED
     }
 
@@ -44,7 +44,7 @@ public final class SlotReadings {
         this.gap = gap;
     }
 
-    /** Before anything was measured. */
+    /** Readings in which no slot has been measured yet. */
     public static SlotReadings none(Measure measure) {
         long[] values = new long[HashSlot.COUNT];
         Arrays.fill(values, UNKNOWN);
@@ -74,7 +74,7 @@ public final class SlotReadings {
         return gap;
     }
 
-    /** Slots that were measured. */
+    /** The number of slots that were measured. */
     public int known() {
         return (int) Arrays.stream(values).filter(value -> value != UNKNOWN).count();
     }

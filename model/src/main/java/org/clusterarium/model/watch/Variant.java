@@ -27,7 +27,7 @@ public record Variant(OptionalLong timeoutMillis, int moreReplicas, boolean isSp
         return new Variant(timeoutMillis, moreReplicas, true);
     }
 
-    /** Whether there are other nodes, or at other places. */
+    /** Whether the variant adds or relocates nodes. */
     public boolean isRebuilt() {
         return moreReplicas > 0 || isSpread;
     }

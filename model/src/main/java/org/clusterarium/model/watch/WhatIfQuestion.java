@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * A question about a deployment: what would happen if hosts or nodes died.
  *
- * @param about the deployment, which is only looked at
+ * @param about the deployment, which is not changed
  * @param moment as it was then
  * @param lost hosts by name, and nodes by {@code host:port}; may be empty for a simulation in which nothing dies
  * @param variant what is different in the copy

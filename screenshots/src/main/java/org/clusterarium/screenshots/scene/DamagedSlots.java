@@ -22,9 +22,11 @@ final class DamagedSlots implements Scene {
     private final Consumer<VirtualLab> more;
 
     /**
-     * @param open left on their way; the one in their middle is selected
-     * @param page action that shows the page at the right
-     * @param more that was done wrong
+     * Creates the scene.
+     *
+     * @param open the slots that are left in migration; the middle one is selected
+     * @param page the action that shows the page on the right
+     * @param more further damage to do to the lab
      */
     DamagedSlots(SlotRange open, String page, Consumer<VirtualLab> more) {
         this.open = open;
@@ -66,7 +68,7 @@ final class DamagedSlots implements Scene {
 
     @Override
     public void prepare(WindowViewModel window, Deployment shown) {
-        // on the page of the state, its details would stand in the place of the findings
+        // on the state page, the slot's details would replace the findings
         if (!page.equals("show.state")) {
             window.selection().slot().set((open.first() + open.last()) / 2);
         }

@@ -29,7 +29,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.shell.Page;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** The deployments of a user, one in each state. Each is a simulation, and the program's own judge says how it is. */
+/** A scene with a fleet of deployments, one in each state. Each is a simulation whose health the real {@code HealthJudge} rates. */
 public final class FleetScene implements Scene {
     private static final long SECOND = 1_000_000;
 

@@ -7,7 +7,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TextInputControl;
 import org.clusterarium.views.shell.WindowView;
 
-/** Does what a user does, on the window's thread. Controls go by CSS selectors, e.g. {@code #kill-host02}. */
+/** Simulates user input on the JavaFX thread. Controls are found by CSS selectors, e.g. {@code #kill-host02}. */
 final class Hands {
     private final WindowView view;
 
@@ -15,13 +15,13 @@ final class Hands {
         this.view = view;
     }
 
-    /** An action by its id, as from the command palette. */
+    /** Runs an action by its id, as the command palette does. */
     Hands run(String action) {
         view.run(action);
         return this;
     }
 
-    /** An action that needs what earlier ones have asked for: once that was answered. */
+    /** Runs an action later, after the requests of earlier actions have been answered. */
     Hands then(String action) {
         Platform.runLater(() -> view.run(action));
         return this;
@@ -37,14 +37,14 @@ final class Hands {
         return this;
     }
 
-    /** Away from text fields, whose caret blinks. */
+    /** Focuses a control. Use it to leave a text field, whose caret would blink. */
     Hands focus(String selector) {
         find(selector, Node.class).requestFocus();
         return this;
     }
 
     private <T> T find(String selector, Class<T> type) {
-        // what an action has just opened has its parts only when it is laid out
+        // the controls of a page that was just opened exist only after layout
         view.applyCss();
         view.layout();
         return Optional.ofNullable(view.lookup(selector))

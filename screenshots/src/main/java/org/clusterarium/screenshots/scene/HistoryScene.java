@@ -40,7 +40,7 @@ public final class HistoryScene implements Scene {
     private static final int SECONDS = 15 * 60;
     private static final int WRITES_PER_SECOND = 100;
 
-    /** By seed: a run takes half a minute, and all looks show the same one. */
+    /** Cached by seed: a run takes half a minute, and all variants of the picture show the same run. */
     private final Map<Long, Deployment> played = new HashMap<>();
 
     @Override

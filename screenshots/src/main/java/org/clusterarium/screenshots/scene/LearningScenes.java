@@ -20,7 +20,7 @@ import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** What would happen, and what a class is asked. */
+/** The scenes for what-if forecasts, lessons, experiments and events. */
 public final class LearningScenes {
     private static final String NOTHING_GOES_ON = "In a picture nothing goes on";
 
@@ -33,13 +33,13 @@ public final class LearningScenes {
     /** A question of a lesson with the answers of the class. */
     public static final Scene LESSON = Scenes.lab(Moment.HEALTHY, LearningScenes::give);
 
-    /** What was done to a lab, as lines that can be done again. */
+    /** Shows the steps done to a lab as a repeatable experiment. */
     public static final Scene EXPERIMENT = Scenes.lab(
             Moment.PROMOTED,
             (window, lab) -> window.files(FileAction.SAVE_EXPERIMENT).set(Optional.of(() -> {})),
             hands -> hands.run("show.experiment").press("#experiment-takeDown"));
 
-    /** What happened, as a list to search. */
+    /** Shows the searchable list of events. */
     public static final Scene EVENTS =
             Scenes.lab(Moment.HEALED, (window, lab) -> {}, hands -> hands.run("show.events"));
 
@@ -61,7 +61,7 @@ public final class LearningScenes {
         window.lesson().current().choices().forEach(choice -> window.lesson().vote(choice, choice.isRight() ? 9 : 4));
     }
 
-    /** The lab is there already. */
+    /** A {@link Labs} stub that shows an existing lab instead of starting one. */
     private record GivenLab(WindowViewModel window, Deployment played) implements Labs {
         @Override
         public void start(NewLab wanted) {
@@ -79,7 +79,7 @@ public final class LearningScenes {
         }
     }
 
-    /** Really simulated, with seeds that are always the same. */
+    /** A {@link Simulations} stub that runs real forecasts with fixed seeds. */
     private record OfferedForecasts(Scenario lab) implements Simulations {
         @Override
         public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> news) {
@@ -92,7 +92,7 @@ public final class LearningScenes {
 
         @Override
         public void cancel() {
-            // it is over before a user could
+            // the forecast finishes before it could be cancelled
         }
 
         @Override
@@ -122,7 +122,7 @@ public final class LearningScenes {
 
         @Override
         public void expectFork(Deployment simulation, long atMicros) {
-            // time stands in a picture
+            // time is frozen in a picture
         }
 
         @Override

@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
 
-/** Connections of which a trial finds a cluster in containers: every node announces an address that leads nowhere from here. */
+/** A {@link Connections} stub whose connection test finds a cluster in containers. Every node announces an address that is unreachable from here. */
 final class OfferedConnections implements Connections {
     private static final String CONTAINERS = "172.18.0.";
     private static final int FIRST_PORT = 6379;
@@ -26,7 +26,11 @@ final class OfferedConnections implements Connections {
     private final DeploymentSnapshot cluster;
     private final List<ConnectionSettings> saved;
 
-    /** @param cluster whose nodes are found */
+    /**
+     * Creates the stub.
+     *
+     * @param cluster the cluster whose nodes the test finds
+     */
     OfferedConnections(DeploymentSnapshot cluster, List<ConnectionSettings> saved) {
         this.saved = saved;
         this.cluster = cluster;

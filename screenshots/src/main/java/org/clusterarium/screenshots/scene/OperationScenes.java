@@ -28,7 +28,7 @@ public final class OperationScenes {
                 window.operations().pace().set(new OperationPace(100));
             },
             hands -> hands.then("plan.apply"));
-    /** Shows the removal of a master: its slots go to the others first. */
+    /** Shows staged slot moves from the first master to the second, and from the second to the third. More slots are selected for the next drag. */
     public static final Scene REMOVE_NODE = Scenes.lab(
             Moment.HEALTHY,
             (window, lab) ->
@@ -51,7 +51,7 @@ public final class OperationScenes {
                         SlotSet.of(new SlotRange(6_000, 7_499)), master(lab, 2).id());
     }
 
-    /** By their lowest slots. */
+    /** The master at this index, when masters are sorted by their lowest slot. */
     private static ClusterNode master(VirtualLab lab, int number) {
         return lab.latest().topology().masters().stream()
                 .sorted(ClusterNode.BY_LOWEST_SLOT)

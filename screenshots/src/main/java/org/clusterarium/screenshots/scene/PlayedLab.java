@@ -14,7 +14,7 @@ public final class PlayedLab {
     private static final long SECOND = 1_000_000;
     /** Every slot has been written to by then. */
     private static final long FILLING = 20 * SECOND;
-    /** Between two looks. */
+    /** The interval at which the script's progress is checked. */
     private static final long STEP = SECOND / 100;
 
     private static final long TIMEOUT = 120 * SECOND;
@@ -46,7 +46,7 @@ public final class PlayedLab {
         return language.equals(Locale.ENGLISH) ? "three hosts" : "三台主机";
     }
 
-    /** Who took the slots of the dead over. */
+    /** The first node that was promoted, if any. */
     static Optional<NodeId> promoted(VirtualLab lab) {
         return lab.timeline().events(0, Long.MAX_VALUE).stream()
                 .filter(TraceEvent.Promoted.class::isInstance)

@@ -14,10 +14,10 @@ public interface Scene {
      */
     Deployment play(long seed, Locale language);
 
-    /** Before the window is laid out, on its thread: what is selected, which dialogs there are. */
+    /** Sets up the view model before layout, such as the selection and the available dialogs. Runs on the JavaFX thread. */
     default void prepare(WindowViewModel window, Deployment shown) {}
 
-    /** Once it is shown, on its thread: what was opened and typed. */
+    /** Performs user actions once the window is shown, such as opening and typing. Runs on the JavaFX thread. */
     default void act(WindowView view, Deployment shown) {}
 
     /** Whether the window has all that it reads in the background. On its thread. */

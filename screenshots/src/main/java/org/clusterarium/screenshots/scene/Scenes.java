@@ -37,7 +37,7 @@ public final class Scenes {
             lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)), hands -> {});
 
     public static final Scene CHARTS = lab(Moment.PROMOTED, (window, lab) -> {}, hands -> hands.run("show.charts"));
-    /** After a trial: addresses of containers were found by the ids of the nodes. */
+    /** Shows the connect dialog after a connection test, which has matched the container addresses by node id. */
     public static final Scene CONNECT = lab(
             Moment.HEALTHY,
             (window, lab) -> window.connections().set(Optional.of(new OfferedConnections(lab.latest(), List.of()))),

@@ -33,7 +33,7 @@ public final class SentinelScenes {
     public static final Scene ELECTION =
             scene(SentinelScenes::failOver, (window, lab) -> window.moment().seek(firstVote(lab)), hands -> {});
 
-    /** What is to be started is chosen. */
+    /** Shows the dialog for a new lab. */
     public static final Scene NEW_LAB = Scenes.lab(
             Moment.HEALTHY,
             (window, lab) -> window.labs().set(Optional.of(new OfferedLabs())),

@@ -30,9 +30,9 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.workload.ProbeKeys;
 
-/** A close look at a virtual lab. Its nodes are asked in a fixed order while virtual time goes by, so that equal labs give equal looks. */
+/** Surveys a virtual lab deterministically. Nodes are queried in a fixed order in virtual time, so that equal labs give equal surveys. */
 final class StandingLook {
-    /** All answers are there by then. */
+    /** All replies arrive within this time. */
     private static final long TAKES_MICROS = 200_000;
 
     private final VirtualLab lab;
@@ -45,7 +45,11 @@ final class StandingLook {
         this.lab = lab;
     }
 
-    /** @param measures {@link Measure#TRAFFIC} is never known: the nodes keep no account */
+    /**
+     * Surveys the lab.
+     *
+     * @param measures {@link Measure#TRAFFIC} is never known: the nodes do not count it
+     */
     static ClusterSurvey at(VirtualLab lab, Set<Measure> measures) {
         return new StandingLook(lab).look(measures);
     }

@@ -40,13 +40,13 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.workload.ProbeKeys;
 
 /**
- * Work on a virtual lab. It stands still as the lab does: an operation that begins is at once shown in its midst, the first moves carried out
- * by the nodes and the next under way. On the thread of the caller, which is the only one that may run the lab then.
+ * Operations on a virtual lab, frozen for screenshots. A started operation is at once shown partway, with its first moves done and the next ones running. Runs on
+ * the caller's thread; no other thread may run the lab meanwhile.
  */
 final class StandingOperations implements Operations, Inspection {
     /** The percentage of the moves that are carried out. */
     private static final int DONE_PERCENT = 40;
-    /** Moves under way beside each other. */
+    /** The number of moves that are shown as running in parallel. */
     private static final int LANES = 2;
 
     private final VirtualLab lab;
@@ -216,7 +216,7 @@ final class StandingOperations implements Operations, Inspection {
         throw standsStill();
     }
 
-    /** Moves slots of a virtual lab with the keys of its probe, which rests meanwhile; nodes of a simulation have no MIGRATE among them. */
+    /** Moves slots of a virtual lab by copying the probe's keys, because simulated nodes have no MIGRATE among them. The probe is paused meanwhile. */
     static final class StandingMoves {
         private static final long PHASE_MICROS = 500_000;
         private static final long SPREAD_MICROS = 5_000_000;
@@ -227,7 +227,7 @@ final class StandingOperations implements Operations, Inspection {
             this.lab = lab;
         }
 
-        /** Returns when all nodes know. */
+        /** Carries out the moves, and returns when all nodes know the new owners. */
         void carryOut(List<SlotMove> moves) {
             lab.restProbe(true);
             lab.runFor(PHASE_MICROS);

@@ -7,10 +7,12 @@ import org.clusterarium.embeddednode.core.NodeNumbers;
 @FunctionalInterface
 public interface CoreFactory {
     /**
+     * The parameters for starting a node.
+     *
      * @param ip address the node announces
      * @param port client port; the bus port is 10000 higher
      * @param disk its files, read only
-     * @param seed of all its chance in this incarnation
+     * @param seed for all its randomness in this incarnation
      * @param numbers which the nodes of this simulation share
      */
     record BootRequest(String ip, int port, SimulatedDisk disk, long seed, long nowMicros, NodeNumbers numbers) {}

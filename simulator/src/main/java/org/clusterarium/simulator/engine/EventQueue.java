@@ -8,18 +8,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What will happen, in the order of its time; what was added first comes first at the same time. A heap like {@link java.util.PriorityQueue}, but the times lie side by
- * side: comparing events that are all over the memory takes a good part of the time of large simulations. For the same reason only the events of the next moment are
- * in it: the others, most of them timers, wait in groups of the same few milliseconds.
+ * The future events in time order; first in, first out for equal times. A heap like {@link java.util.PriorityQueue}, but with the times in one array, because cache
+ * misses dominate large simulations. For the same reason the heap holds only the nearest events. Later ones, mostly timers, wait in buckets of a few milliseconds.
  */
 final class EventQueue {
     private static final int CHILDREN = 4;
-    /** Most messages are on their way for a shorter time. */
+    /** The time span of a bucket. Most messages arrive sooner than this. */
     private static final long SPAN_MICROS = 4_000;
 
     private record Later(long timeMicros, long sequence, Runnable action) {}
 
-    /** By time in spans. */
+    /** The buckets of later events, keyed by time divided by the bucket span. */
     private final TreeMap<Long, List<Later>> later = new TreeMap<>();
     /** What comes before this moment is in the heap, which is empty only if there is no event at all. */
     private long horizonMicros = Long.MIN_VALUE;
@@ -57,7 +56,7 @@ final class EventQueue {
         }
     }
 
-    /** Finds a place for an event, from the bottom upwards. */
+    /** Inserts an event into the heap by sifting it up. */
     private void rise(long timeMicros, long sequence, Runnable action) {
         if (size == times.length) {
             times = Arrays.copyOf(times, 2 * size);
@@ -89,7 +88,7 @@ final class EventQueue {
         return next;
     }
 
-    /** Finds a place for an event, from the top downwards. */
+    /** Puts an event at the root of the heap and sifts it down. */
     private void sink(long timeMicros, long sequence, @Nullable Runnable action) {
         int place = 0;
         for (int child = firstChild(0);
@@ -101,7 +100,7 @@ final class EventQueue {
         put(place, timeMicros, sequence, action);
     }
 
-    /** Which of those below comes first; -1 if there are none. */
+    /** The index of the earliest child; -1 if there are no children. */
     private int firstChild(int parent) {
         int first = CHILDREN * parent + 1;
         int end = Math.min(first + CHILDREN, size);

@@ -3,16 +3,16 @@ package org.clusterarium.simulator.engine;
 import org.clusterarium.model.deployment.Fault;
 
 /**
- * What the disk of a host is like, simulated or on real sockets.
+ * The condition of a host's disk, in a simulation or in a lab on real sockets.
  *
  * @param isFull whether there is no room left on it
- * @param syncMicros for how long a node waits until something is really on the disk
+ * @param syncMicros how long an fsync blocks a node
  */
 public record HostDisk(boolean isFull, long syncMicros) {
-    /** As good as new, with all that is on it. */
+    /** A healthy disk: not full and not slow. Healing a disk keeps its contents. */
     public static final HostDisk GOOD = new HostDisk(false, 0);
 
-    /** What a fault makes of it. */
+    /** The condition of the disk after a fault. */
     public static HostDisk after(Fault.OfDisk fault) {
         return switch (fault) {
             case Fault.FullDisk full -> new HostDisk(true, 0);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 abstract class LinkEnd implements Endpoint {
     final NodeProcess process;
     final long number;
-    /** How many links the process had opened and accepted before. */
+    /** The position of this link among all links that the process has opened or accepted. */
     final int earlier;
 
     @Nullable
@@ -143,8 +143,8 @@ abstract class LinkEnd implements Endpoint {
     }
 
     /**
-     * Cuts the requests that nodes send to nodes: RESP arrays of bulk strings, with the empty lines a loading replica sends between them.
-     * Both ends are our own core, so anything else is a defect.
+     * Parses the requests that nodes send to nodes: RESP arrays of bulk strings, with the empty lines a loading replica sends between them. Both ends are our own
+     * core, so anything else is a defect.
      */
     static final class RequestParser {
         private static final byte[] NOTHING = new byte[0];

@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.core.StoredDataset;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.network.SimulatedConnection;
 
-/** One life of a simulated node: the driver of its core in virtual time. It holds no rule of the protocol. */
+/** One run of a simulated node's process: drives its core in virtual time. It contains no protocol logic. */
 final class NodeProcess {
     private static final String NO_ROOM = "No space left on device";
     private static final String NO_ACL_FILE = "simulated nodes have no file of users";
@@ -37,11 +37,11 @@ final class NodeProcess {
     private final Deque<Input> waiting = new ArrayDeque<>();
 
     private long nextInboundLink = -1;
-    /** Who only looks is numbered apart: the numbers of all others are what they would be alone. */
+    /** Observers' links have their own numbers, so that watching does not change the run. */
     private long nextOnlooker = Long.MIN_VALUE;
 
     private long busyUntilMicros;
-    /** What the process will do when it has waited. */
+    /** The effects that remain to be carried out when the process is no longer busy. */
     private List<Effect> unfinished = List.of();
 
     private boolean flushScheduled;
@@ -145,7 +145,7 @@ final class NodeProcess {
         carryOut(core.step(input, now + node.host().clockAheadMicros()));
     }
 
-    /** In order: what comes after a wait is done after it. */
+    /** Carries out the effects in order. If one blocks the process, the rest are kept until it wakes up. */
     private void carryOut(List<Effect> effects) {
         long now = simulation.nowMicros();
         for (int i = 0; i < effects.size() && !ended; i++) {
@@ -218,7 +218,7 @@ final class NodeProcess {
         }
     }
 
-    /** As the driver on real disks: a node whose cluster configuration cannot be saved ends. */
+    /** Saves the cluster configuration. If the disk is full the node exits, as with the driver for real disks. */
     private void saveClusterConfig(Effect.SaveClusterConfig save) {
         if (hostDisk().isFull()) {
             simulation.exited(node);
@@ -354,7 +354,7 @@ final class NodeProcess {
         ended = true;
         simulation.wire().stopListening(node.address().hostAndPort());
         simulation.wire().stopListening(busAddress());
-        // their end must not depend on a hash
+        // close links in creation order, so that hash order cannot affect the run
         List<LinkEnd> open = links.values().stream()
                 .sorted(Comparator.comparingInt(link -> link.earlier))
                 .toList();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a simulated node. They outlive its process, except for what was appended to the AOF after the last flush. */
 public final class SimulatedDisk {
-    /** Written out when the process ends, because nothing reads it before; what it says is told at {@link Effect.SaveClusterConfig}. */
+    /** The text of nodes.conf from the last {@link Effect.SaveClusterConfig}. It is rendered only when the process ends, because nothing reads it before. */
     private @Nullable Supplier<String> clusterConfig;
 
     private @Nullable String configFile;
@@ -21,7 +21,7 @@ public final class SimulatedDisk {
     private final ByteArrayOutputStream aofUnflushed = new ByteArrayOutputStream();
     private final ByteArrayOutputStream image = new ByteArrayOutputStream();
     private @Nullable AofIncrement increment;
-    /** How much of the commands is from before the image that is being made, and goes away when it is complete. */
+    /** How many bytes of the AOF predate the image that is being written. They are dropped when the image is complete. */
     private int olderThanImage;
 
     /** Text of nodes.conf, null before the first start. */
@@ -95,7 +95,7 @@ public final class SimulatedDisk {
         increment = null;
     }
 
-    /** An increment that was to come after the image goes with it. */
+    /** Discards the unfinished image, and an AOF increment that was to follow it. */
     void abandonImage() {
         if (increment == AofIncrement.AFTERWARDS) {
             aofUnflushed.reset();

@@ -26,7 +26,7 @@ public final class SimulatedHost {
         return address;
     }
 
-    /** Only while none of its nodes runs. */
+    /** Changes the host's address. Call it only while none of its nodes runs. */
     void moveTo(String other) {
         address = other;
         nodes.forEach(SimulatedNode::moved);
@@ -37,22 +37,22 @@ public final class SimulatedHost {
         return disk;
     }
 
-    /** Makes it better or worse, for what happens from now on. */
+    /** Sets the condition of its disk from now on. */
     public void disk(HostDisk now) {
         disk = now;
     }
 
-    /** How wrong its clock is; below 0 if it is behind. */
+    /** How far its clock is ahead; negative if it is behind. */
     public long clockAheadMicros() {
         return clockAheadMicros;
     }
 
-    /** Sets its clock wrong, for what happens from now on. */
+    /** Sets how far its clock is ahead from now on. */
     public void clockAheadMicros(long ahead) {
         clockAheadMicros = ahead;
     }
 
-    /** As it is now. */
+    /** Its name and current address. */
     public Host describe() {
         return new Host(name, address);
     }

@@ -26,7 +26,7 @@ public final class SimulatedNode {
         this.address = NodeAddress.of(host.address(), port);
     }
 
-    /** Its host has another address. */
+    /** Updates the node's address after its host has moved. */
     void moved() {
         address = NodeAddress.of(host.address(), port);
     }
@@ -57,7 +57,7 @@ public final class SimulatedNode {
         return incarnation;
     }
 
-    /** As its nodes.conf says; empty before it wrote one. */
+    /** The id from its nodes.conf; empty before it has written one. */
     public Optional<NodeId> id() {
         return Optional.ofNullable(id);
     }

@@ -40,7 +40,7 @@ public final class Simulation {
         this.cores = cores;
     }
 
-    /** Adds an observer, after those that there are. */
+    /** Adds an observer, which is called after the existing ones. */
     public void observe(SimulationObserver observer) {
         observers.add(observer);
     }
@@ -130,7 +130,7 @@ public final class Simulation {
         end(node, false);
     }
 
-    /** Cuts the power of a host: its nodes are gone without a word. Nodes that are dead already stay so. */
+    /** Cuts the power of a host: its nodes vanish without closing their connections. Nodes that are dead already stay so. */
     public void killHost(SimulatedHost host) {
         host.nodes().stream()
                 .filter(node -> node.state() != ProcessState.KILLED)
@@ -195,7 +195,7 @@ public final class Simulation {
         password = Optional.of(text);
     }
 
-    /** That of {@link #logInWith}; empty without one. */
+    /** The password that {@link #logInWith} has set; empty without one. */
     public Optional<String> password() {
         return password;
     }
@@ -206,10 +206,9 @@ public final class Simulation {
     }
 
     /**
-     * Opens a client connection from the node's own host, which no partition cuts, for observers: what they ask that changes no
-     * data, the run goes on as it would without them.
+     * Opens an observer's connection from the node's own host, so that no partition cuts it. Its read-only commands do not change the run.
      *
-     * @param chance of the onlooker alone
+     * @param chance a random source that only this observer uses
      */
     public SimulatedClient look(SimulatedNode node, NodeRandom chance) {
         SimulatedClient client = new SimulatedClient();
@@ -218,7 +217,7 @@ public final class Simulation {
         return loggedIn(client);
     }
 
-    /** Runs everything up to that much later. */
+    /** Runs the simulation for this much virtual time. */
     public void runFor(long micros) {
         runUntil(() -> false, micros);
     }
@@ -253,7 +252,7 @@ public final class Simulation {
         }
     }
 
-    /** The node ended by itself, in order: what it wrote is on disk. */
+    /** Handles a node that exits on its own: flushes its AOF, unless the disk is full. */
     void exited(SimulatedNode node) {
         if (!node.host().disk().isFull()) {
             node.disk().flush();
@@ -269,7 +268,7 @@ public final class Simulation {
         return wire;
     }
 
-    /** Who watches, in the order in which they came. */
+    /** The observers, in the order in which they were added. */
     List<SimulationObserver> observers() {
         return observers;
     }

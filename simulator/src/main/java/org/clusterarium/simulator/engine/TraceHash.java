@@ -13,8 +13,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash of 128 bits over everything that goes into and comes out of the cores, in order: two runs with equal hashes were the same run. There is no reason to forge one, so
- * it needs no cryptography, which took a sixth of the time of a simulation.
+ * A hash of 128 bits over everything that goes into and comes out of the cores, in order: two runs with equal hashes were the same run. It is not cryptographic:
+ * that is not needed, and took a sixth of a simulation's time.
  */
 final class TraceHash {
     /** The golden ratio as a fraction of 2^64, as in Fibonacci hashing. */
@@ -56,7 +56,7 @@ final class TraceHash {
         return this;
     }
 
-    /** All that a message of the bus says of its sender. */
+    /** Adds the header of a bus message. */
     TraceHash add(BusHeader header) {
         long folded = fold(header.sender().hashCode(), of(header.master()));
         folded = fold(folded, of(header.address()));
@@ -65,7 +65,7 @@ final class TraceHash {
         return add(folded).add(header.currentEpoch()).add(header.configEpoch()).add(header.offset());
     }
 
-    /** All that a heartbeat says of others. */
+    /** Adds the gossip entries of a heartbeat. */
     TraceHash add(Gossip gossip) {
         long folded = gossip.size();
         for (int i = 0; i < gossip.size(); i++) {

@@ -7,8 +7,8 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a run into a {@link TraceHash}: every input and every effect of every core with its time. A bus message is taken in when it is
- * sent; its arrival only by link, as its content is known by then.
+ * Writes a run into a {@link TraceHash}: every input and every effect of every core with its time. A bus message's content is hashed when it is sent; on arrival
+ * only its link is hashed.
  */
 public final class TraceRecorder implements SimulationObserver {
     private final TraceHash hash = new TraceHash();
@@ -30,7 +30,7 @@ public final class TraceRecorder implements SimulationObserver {
     @Override
     public void input(long nowMicros, SimulatedNode node, Input input) {
         hash.add(nowMicros).add(node.index());
-        // the cases are tried in this order: messages come first, because nearly all are
+        // cases are tested in order, so the most frequent input comes first
         switch (input) {
             case Input.BusReceived received -> hash.add(8).add(received.link());
             case Input.Tick tick -> hash.add(1);
@@ -71,7 +71,7 @@ public final class TraceRecorder implements SimulationObserver {
         }
     }
 
-    /** Heartbeats, which are nearly all, by what they say; the others in their wire form. */
+    /** Hashes heartbeats, which are nearly all messages, by their fields, and other messages in their wire form. */
     private void addMessage(BusMessage message) {
         if (message instanceof BusMessage.Heartbeat heartbeat) {
             hash.add(message.type().ordinal()).add(heartbeat.header()).add(heartbeat.gossip());

@@ -8,16 +8,16 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Faults drawn from a seed, mostly one after the other, some overlapping; every one is taken back before the plan ends.
+ * A schedule of random faults drawn from a seed, mostly one after the other, some overlapping. Every fault is healed before the plan ends.
  *
  * @param steps in the order of time
  */
 public record ChaosPlan(List<Step> steps) {
     /**
-     * Faults of one moment.
+     * The faults that are injected at one moment.
      *
-     * @param atMicros after the beginning of the faults
-     * @param faults of one blow, in this order
+     * @param atMicros since the start of the plan
+     * @param faults in the order of injection
      */
     public record Step(long atMicros, List<Fault> faults) {}
 
@@ -28,17 +28,17 @@ public record ChaosPlan(List<Step> steps) {
     }
 
     /**
-     * What there is to break.
+     * The hosts and nodes that faults may hit.
      *
      * @param nodes by the names that the injector knows
-     * @param maxHosts most hosts to kill or cut off with one fault; 0 leaves single nodes and the weather
+     * @param maxHosts most hosts to kill or cut off with one fault; with 0 only node faults and network degradation occur
      */
     public record Targets(List<String> hosts, List<NodeId> nodes, int maxHosts) {}
 
     /**
      * Draws a plan.
      *
-     * @param durationMicros length of the whole
+     * @param durationMicros length of the plan
      * @param nodeTimeoutMicros scale of the pauses: faults last one to four node timeouts
      */
     public static ChaosPlan draw(NodeRandom random, Targets targets, long durationMicros, long nodeTimeoutMicros) {

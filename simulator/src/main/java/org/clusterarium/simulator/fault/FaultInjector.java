@@ -15,19 +15,23 @@ import org.clusterarium.simulator.network.Latency;
 import org.clusterarium.simulator.network.Separation;
 import org.clusterarium.simulator.network.SimulatedNetwork;
 
-/** Carries out every kind of fault in a simulation. What does not apply any more (killing what is dead) is skipped: overlapping faults are wanted. */
+/** Carries out every kind of fault in a simulation. Faults may overlap, so one that no longer applies, such as killing a dead node, is skipped. */
 public final class FaultInjector {
     private final Simulation simulation;
     private final Consumer<SimulatedNode> hit;
 
-    /** @param hit told of every node that a fault takes away from the others */
+    /**
+     * Creates an injector.
+     *
+     * @param hit called for every node that a fault takes down or cuts off
+     */
     public FaultInjector(Simulation simulation, Consumer<SimulatedNode> hit) {
         this.simulation = simulation;
         this.hit = hit;
     }
 
     /**
-     * All there is to break, once the nodes have their ids.
+     * All hosts and nodes as fault targets. Call it once the nodes have their ids.
      *
      * @param maxHosts most hosts to kill or cut off with one fault
      */
@@ -42,7 +46,7 @@ public final class FaultInjector {
         return node.id().orElseGet(() -> numbered(node.index()));
     }
 
-    /** What a node is called that has no id of its own: servers outside a cluster have none that stays. */
+    /** A substitute id made of a node's index. Servers outside a cluster have no stable id of their own. */
     public static NodeId numbered(int index) {
         return new NodeId(String.format(Locale.ROOT, "%040x", index));
     }
@@ -99,7 +103,7 @@ public final class FaultInjector {
         }
     }
 
-    /** Ends everything that lasts: cuts, slow lines, bad disks and wrong clocks. */
+    /** Heals all lasting faults: partitions, slow links, bad disks and wrong clocks. */
     public void healSurroundings(Fault.Weather network) {
         simulation.network().separate(Separation.NONE);
         simulation.network().latency(new Latency(network));
@@ -110,7 +114,7 @@ public final class FaultInjector {
         });
     }
 
-    /** Takes back everything: good network, all processes running. */
+    /** Heals all faults: restores the network, disks and clocks, and starts or resumes all processes. */
     public void healAll() {
         healSurroundings(Fault.Weather.QUIET);
         simulation.nodes().stream()

@@ -16,7 +16,7 @@ public interface FaultTarget<E extends Exception> {
 
     NodeAddress address();
 
-    /** Null before it was asked for it. */
+    /** The node's id; null until it has been read from the node. */
     @Nullable
     NodeId id();
 
@@ -28,15 +28,15 @@ public interface FaultTarget<E extends Exception> {
     /** Starts it again from its files. */
     void start() throws E;
 
-    /** Deletes its data, but not what it knows of itself; only while it does not run. */
+    /** Deletes its data, but keeps its configuration. Call it only while the process does not run. */
     void empty() throws E;
 
-    /** Its host has another address, and so has it; only while it does not run. */
+    /** Updates its address after its host has moved. Call it only while the process does not run. */
     void moved();
 
     /** Stops it as SIGSTOP does. */
     void pause();
 
-    /** Goes on as after SIGCONT. */
+    /** Resumes it as SIGCONT does. */
     void resume();
 }

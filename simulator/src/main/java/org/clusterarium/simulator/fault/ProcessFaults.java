@@ -16,7 +16,7 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
      * The processes that a fault applies to; at least one, except for healing.
      *
      * @throws IllegalArgumentException for an unknown host or node
-     * @throws IllegalStateException if it does not apply, as killing what is dead
+     * @throws IllegalStateException if it does not apply, such as killing a dead process
      */
     public List<P> targets(Fault.OfProcesses fault) {
         List<P> meant =
@@ -69,7 +69,7 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
         };
     }
 
-    /** Does to a process what a fault does to it, in labs and in simulations. Only there a killed host loses its power instead ({@link FaultInjector}). */
+    /** Applies a fault's change to a process, in labs and in simulations. In {@link FaultInjector} a killed host loses its power instead. */
     public static <E extends Exception> void carryOut(Fault.Change change, FaultTarget<E> target) throws E {
         switch (change) {
             case KILL -> target.kill();

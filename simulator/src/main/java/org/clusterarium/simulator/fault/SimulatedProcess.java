@@ -10,14 +10,18 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a simulation, as faults see it, and since when it is in its state. */
+/** Adapts a simulated node to {@link FaultTarget}, and tracks when a fault last changed its state. */
 public final class SimulatedProcess implements FaultTarget<RuntimeException> {
     private final Simulation simulation;
     private final SimulatedNode node;
     private final Function<SimulatedNode, Optional<NodeId>> ids;
     private long sinceMicros;
 
-    /** @param ids by which faults name the nodes; empty for one that has none yet */
+    /**
+     * Creates the adapter.
+     *
+     * @param ids returns the id by which faults name a node; empty if it has none yet
+     */
     public SimulatedProcess(Simulation simulation, SimulatedNode node, Function<SimulatedNode, Optional<NodeId>> ids) {
         this.simulation = simulation;
         this.ids = ids;
@@ -68,7 +72,7 @@ public final class SimulatedProcess implements FaultTarget<RuntimeException> {
 
     @Override
     public void moved() {
-        // it is where its host is
+        // nothing to do: the node's address follows its host
     }
 
     @Override

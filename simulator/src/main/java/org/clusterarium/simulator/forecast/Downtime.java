@@ -9,7 +9,7 @@ import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
-/** How long some slots took no writes. */
+/** Computes how long slots accepted no writes. */
 public final class Downtime {
     private Downtime() {}
 

@@ -14,7 +14,7 @@ import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.simulator.twin.Scenario;
 
-/** Simulates the same blow with many seeds, on all processors. */
+/** Simulates the same fault with many seeds, on all processors. */
 public final class Forecaster implements AutoCloseable {
     /** The outage of each shard is measured to a fiftieth of a second; every further write costs time. */
     private static final int WRITES_PER_MASTER = 50;
@@ -33,11 +33,11 @@ public final class Forecaster implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Begins at once.
+     * Starts the runs at once.
      *
-     * @param scenario what happens in it before the blow happens in every run; its seed is not used
+     * @param scenario what happens before the fault in every run; its seed is not used
      * @param wanted number of runs; their seeds count from 1
-     * @param news told of all runs so far after each, on another thread
+     * @param news receives the forecast so far after each run, on another thread
      */
     public Forecaster(Scenario scenario, InjectedFault blow, int wanted, Consumer<Forecast> news) {
         this(scenario, seeded -> Trial.play(seeded, blow), wanted, news);
@@ -97,7 +97,7 @@ public final class Forecaster implements AutoCloseable {
     /**
      * Waits until all runs are done, or it was closed.
      *
-     * @throws IllegalArgumentException if there is nothing of what shall be lost
+     * @throws IllegalArgumentException if a host or node of the fault does not exist
      * @throws IllegalStateException if the cluster could not be simulated
      */
     public Forecast await() {

@@ -9,13 +9,17 @@ import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.virtual.VirtualRun;
 
 /**
- * What is taken from a cluster, all at once.
+ * The hosts and nodes that a forecast kills or cuts off, all at once.
  *
  * @param killed hosts by name or address, or nodes by {@code host:port}
  * @param cutOff hosts that go on running and serving clients, but reach no others
  */
 public record InjectedFault(List<String> killed, List<String> cutOff) {
-    /** @throws IllegalArgumentException if nothing is taken */
+    /**
+     * Checks that the fault has a target.
+     *
+     * @throws IllegalArgumentException if both lists are empty
+     */
     public InjectedFault {
         killed = List.copyOf(killed);
         cutOff = List.copyOf(cutOff);
@@ -24,7 +28,11 @@ public record InjectedFault(List<String> killed, List<String> cutOff) {
         }
     }
 
-    /** @throws IllegalArgumentException naming what is not there */
+    /**
+     * Resolves the names to the faults to inject into a run.
+     *
+     * @throws IllegalArgumentException if a host or node does not exist
+     */
     List<Fault> in(VirtualRun run) {
         Simulation simulation = run.simulation();
         List<Fault> faults = new ArrayList<>();

@@ -19,13 +19,13 @@ import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
 
-/** One run: the cluster forms, suffers the blow at a moment that chance chooses, and has the time that a failover takes. */
+/** One run of a forecast: the cluster forms, suffers the fault at a random moment, and then gets time to fail over. */
 final class Trial implements SimulationObserver {
     private static final long SECOND = 1_000_000;
     private static final long POLL_MICROS = 100_000;
-    /** Writes go on for so long after an outage before it counts as over for good. */
+    /** Writes must succeed for this long before an outage counts as over. */
     private static final long CALM = SECOND / 2;
-    /** Writes that the dead masters acknowledged so shortly before the blow may not have reached a replica. */
+    /** Writes that the dead masters acknowledged within this time before the fault may not have reached a replica. */
     private static final long UNSAFE = 2 * SECOND;
 
     private final VirtualRun run;
@@ -53,11 +53,11 @@ final class Trial implements SimulationObserver {
         return trial.run.scenario();
     }
 
-    /** Returns which slots were written where before. */
+    /** Forms the cluster and injects the fault. Returns the slots of each master before the fault. */
     private Map<NodeAddress, SlotSet> strike() {
         run.form();
         Map<NodeAddress, SlotSet> shards = run.writtenAt();
-        // a node's timers may be anywhere when it happens
+        // randomize the phase of the nodes' timers at the fault
         run.runFor(Long.remainderUnsigned(new NodeRandom(scenario.seed()).nextLong(), SECOND));
         blowMicros = run.simulation().nowMicros();
         for (Fault fault : blow.in(run)) {

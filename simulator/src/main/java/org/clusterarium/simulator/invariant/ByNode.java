@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
-/** Something for each node of a simulation. It is asked for with every message, so that it is found without a hash. */
+/** A map from simulated node to value, backed by a list. It is read for every message, so it avoids hashing. */
 final class ByNode<T> {
     /** By {@link SimulatedNode#index()}. */
     private final List<@Nullable T> values = new ArrayList<>();
@@ -27,7 +27,11 @@ final class ByNode<T> {
         return value;
     }
 
-    /** @param value null to forget what was there */
+    /**
+     * Sets the value of a node.
+     *
+     * @param value null to remove it
+     */
     void put(SimulatedNode node, @Nullable T value) {
         while (values.size() <= node.index()) {
             values.add(null);

@@ -8,9 +8,9 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.simulator.engine.SimulatedNode;
 
-/** What each running node last told about itself. */
+/** The latest bus header that each running node has sent, with its role, slots and epochs. */
 final class Claims {
-    /** Nothing for nodes that do not run or have said nothing yet. */
+    /** Null for nodes that do not run or have sent nothing yet. */
     private final ByNode<BusHeader> headers = new ByNode<>();
 
     void effect(SimulatedNode node, Effect effect) {

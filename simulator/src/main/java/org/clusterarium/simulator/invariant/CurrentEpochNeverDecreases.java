@@ -10,17 +10,17 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.simulator.engine.SimulatedNode;
 
 /**
- * The currentEpoch that a node tells on a link never goes back. (Across links it may seem to: a message can wait for its link to come up
- * while newer ones leave on others.)
+ * The currentEpoch that a node sends on a link never decreases. (Across links it may seem to: a message can wait for its link to come up while newer ones leave on
+ * others.)
  *
- * <p>Known exception: a crash. An epoch that was only heard of need not be on disk, so a node may come back with an older one; but never
- * with one older than the last election in which it voted or stood.
+ * <p>Known exception: a crash. An epoch that was only heard of need not be on disk, so a node may come back with an older one; but never with one older than the
+ * last election in which it voted or stood.
  */
 @WireName("CurrentEpochNeverDecreases")
 public final class CurrentEpochNeverDecreases implements Invariant {
     private static final class Announced {
         private final LinkTable<Long> byLink = new LinkTable<>();
-        /** One object for all links that were told the same. */
+        /** The epoch sent last, boxed once and shared by all links. */
         private Long latest = 0L;
 
         private int incarnation;

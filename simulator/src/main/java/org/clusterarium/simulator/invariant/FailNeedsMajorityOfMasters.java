@@ -19,13 +19,12 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.VirtualClock;
 
 /**
- * Who finds by itself that a node has failed has heard so from masters within twice the node timeout: from a majority of the masters with
- * slots, itself included if it is one ({@code markNodeAsFailingIfNeeded}). Counted here again, from the gossip that reached it. And
- * no node announces a failure that it has not found; the announcement may leave later, when a link comes up.
+ * A node marks another as FAIL only with reports from a majority of the masters with slots, itself included, within twice the node timeout
+ * ({@code markNodeAsFailingIfNeeded}). This class recounts them from the gossip that the node received. Also, a node announces only failures that it found itself;
+ * the announcement may leave later, when a link comes up.
  *
- * <p>Known exceptions: none as long as the number of masters with slots stays what it was; runs that reshard to or from empty masters
- * must not use it. (By its rules redis-server 7.0 would break it for a moment after a restart, when it counts one master only; our core
- * counts them at once.)
+ * <p>Known exceptions: none as long as the number of masters with slots stays what it was; runs that reshard to or from empty masters must not use it. (By its rules
+ * redis-server 7.0 would break it for a moment after a restart, when it counts one master only; our core counts them at once.)
  */
 @WireName("FailNeedsMajorityOfMasters")
 public final class FailNeedsMajorityOfMasters implements Invariant {
@@ -39,10 +38,10 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     private final NodeNumbers numbers = new NodeNumbers();
     /** By receiver. */
     private final ByNode<HeardReports> heard = new ByNode<>();
-    /** Failures that each node found itself in this life. */
+    /** The failures that each node has found itself since its last start. */
     private final ByNode<Set<NodeId>> found = new ByNode<>();
 
-    /** Nodes that called themselves masters last. */
+    /** The nodes whose latest message had the master flag. */
     private final BitSet masters = new BitSet();
 
     /**
@@ -62,7 +61,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
             HeardReports reports = heard.get(node, HeardReports::new);
             int reporter = numbers.reporter(numbers.of(heartbeat.header().sender()));
             Gossip gossip = heartbeat.gossip();
-            // a node without reports takes nothing back
+            // a sender that never reported a failure has none to retract
             int read = gossip.anyHas(FAILING) || reports.isReporter(reporter) ? gossip.size() : 0;
             for (int i = 0; i < read; i++) {
                 GossipSubject said = gossip.subject(i);
@@ -122,8 +121,8 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     }
 
     /**
-     * Who told one node that others are down, and when it heard so last. Nodes are known by numbers, since this is asked for every word of gossip. The core has a table of the
-     * same kind; an invariant that used it would not see its faults.
+     * The failure reports that one node has received, with the time of each. Nodes are numbered, because every gossip entry needs a look-up. The core has a similar
+     * table; reusing it would hide its bugs.
      */
     private static final class HeardReports {
         private static final int NONE = Integer.MIN_VALUE;
@@ -133,7 +132,11 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
 
         private final BitSet reporters = new BitSet();
 
-        /** @param nowMillis since the simulation began */
+        /**
+         * Records a report.
+         *
+         * @param nowMillis since the simulation began
+         */
         void add(int subject, int reporter, int nowMillis) {
             if (subject >= millis.length) {
                 int known = millis.length;
@@ -162,7 +165,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
             return reporters.get(reporter);
         }
 
-        /** Reports about the subject heard at that time or later. */
+        /** The number of reports about the subject that were received at that time or later. */
         int count(int subject, long notBeforeMillis) {
             int count = 0;
             for (int time : subject < millis.length ? millis[subject] : new int[0]) {

@@ -22,10 +22,10 @@ public sealed interface Invariant extends SimulationObserver
         return WireNames.of(this);
     }
 
-    /** Called once all faults are healed and the cluster had the time to settle: what must be true at rest. */
+    /** Checks what must be true at rest. Called once all faults are healed and the cluster has had time to settle. */
     default void converged() {}
 
-    /** Ends the run: this property does not hold. */
+    /** Creates the exception that ends the run because this property does not hold. */
     default InvariantViolation violated(String what) {
         return new InvariantViolation(name(), what);
     }

@@ -17,7 +17,7 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 public final class ObjectiveDownNeedsQuorum implements Invariant {
     private final int quorum;
     private final long validMicros;
-    /** When a Sentinel last found a master down, by {@code sentinel master}; for ever while it still does. */
+    /** Until when a Sentinel considered a master down, by {@code sentinel master}; {@link Long#MAX_VALUE} while it still does. */
     private final Map<String, Long> downUntil = new HashMap<>();
 
     /** @param validMicros how long an opinion may count after it has changed */

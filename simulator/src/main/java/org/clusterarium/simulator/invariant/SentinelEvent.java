@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.clusterarium.embeddednode.core.Effect;
 
 /**
- * What a Sentinel says that it did, as its log says, e.g. {@code +elected-leader master mymaster 10.0.0.1 6379}.
+ * A Sentinel event parsed from its log, e.g. {@code +elected-leader master mymaster 10.0.0.1 6379}.
  *
  * @param name with its sign
- * @param words behind it
+ * @param words the words after the name
  */
 record SentinelEvent(String name, List<String> words) {
-    /** Empty for any other effect or line. */
+    /** Parses a log effect; empty if the effect is not a Sentinel event. */
     static Optional<SentinelEvent> of(Effect effect) {
         if (!(effect instanceof Effect.Log log)
                 || !(log.text().startsWith("+") || log.text().startsWith("-"))) {

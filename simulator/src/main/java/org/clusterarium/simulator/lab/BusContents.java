@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.protocol.bus.Gossip;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.BusContent;
 
-/** Takes from a bus message what a timeline keeps of it. */
+/** Extracts the fields of a bus message that a timeline keeps. */
 public final class BusContents {
     private BusContents() {}
 

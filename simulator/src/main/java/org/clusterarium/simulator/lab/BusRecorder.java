@@ -16,10 +16,7 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts the two ends of every bus connection together: the n-th message sent at one end is the n-th received at the other. Called by all
- * nodes' threads.
- */
+/** Records bus traffic by matching the two ends of every connection: the n-th message sent at one end is the n-th received at the other. Called by all nodes' threads. */
 final class BusRecorder {
     /** Unsettled messages kept per direction of a connection; a paused receiver does not fill the memory. */
     private static final int MAX_IN_FLIGHT = 1_000;
@@ -50,7 +47,7 @@ final class BusRecorder {
         this.timeline = timeline;
     }
 
-    /** Tells whose bus port this is. */
+    /** Registers the node that listens at a bus address. */
     synchronized void listens(InetSocketAddress busAddress, NodeId node) {
         listeners.put(busAddress, node);
     }
@@ -105,7 +102,7 @@ final class BusRecorder {
         gone.stream().map(flows::remove).forEach(state -> state.inFlight.forEach(timeline::lost));
     }
 
-    /** An ephemeral port alone names no node: hosts may share an address, and the system gives one port to several connections. */
+    /** The node that sends on a connection. Both ends are needed: hosts may share an address, and the system reuses an ephemeral port for several connections. */
     private @Nullable NodeId sender(InetSocketAddress from, InetSocketAddress to) {
         FlowState known = flows.get(new Flow(from, to));
         return known == null ? listeners.get(from) : known.sender;

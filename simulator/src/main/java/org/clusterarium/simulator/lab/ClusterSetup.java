@@ -9,7 +9,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.scenario.ClusterLayout;
 
-/** Nodes of a cluster, which meet. */
+/** Sets up a lab whose nodes form a cluster. */
 record ClusterSetup(LabOptions options, List<Candidate> nodes, LabTransport transport) implements LabSetup {
     @Override
     public LabCore server(NodeAddress address, Path folder) {

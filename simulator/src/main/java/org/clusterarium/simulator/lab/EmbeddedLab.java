@@ -85,7 +85,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     /**
      * Starts the nodes and lets them find each other; returns when every node of a cluster says {@code cluster_state:ok}, or every Sentinel knows all others.
      *
-     * @throws LabStartException with the reason and a way out; nothing is left behind then
+     * @throws LabStartException with the reason and a remedy; nothing is left behind then
      */
     public static EmbeddedLab start(LabOptions options) throws LabStartException {
         return start(options, LabTransport.PLAIN);
@@ -290,7 +290,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         return address;
     }
 
-    /** The first free address behind those of the servers, or of the Sentinels. */
+    /** The first free address after the last port of the host's servers, or of its Sentinels. */
     private NodeAddress further(String ip, boolean isSentinel) {
         int last = (isSentinel ? sentinels : processes)
                 .stream()
@@ -360,7 +360,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         }
     }
 
-    /** Where the system has no further IP address, the host's processes get other ports. To all others, that is a new address too. */
+    /** Gives a host a new IP address. If the system has none left, its processes get new ports instead, which also changes their addresses. */
     private void move(LabHost host, List<LabProcess> own) {
         String next = LabAddresses.next(hosts.stream().map(LabHost::address).toList());
         if (!addresses.isShared() && LabPorts.exists(next)) {

@@ -93,7 +93,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         return all().flatMapToInt(LabPorts::of).boxed().collect(Collectors.toSet());
     }
 
-    /** As {@code ip:port}. */
+    /** The first port that is in use, as {@code ip:port}. */
     private Optional<String> firstInUse() {
         return all().flatMap(node -> LabPorts.of(node)
                         .filter(port -> !LabPorts.isFree(node.host(), port))
@@ -108,7 +108,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
     }
 
     /**
-     * Without a look at what is free.
+     * Lays out the addresses without checking whether they are free.
      *
      * @param ownAddresses whether every host has an address of its own
      */
@@ -128,7 +128,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         return new LabAddresses(hosts, nodes, sentinels(options, basePort, hosts, ownAddresses));
     }
 
-    /** Each host gets one before any gets a second. */
+    /** Distributes the Sentinels over the hosts, round robin. */
     private static List<Candidate> sentinels(LabOptions options, int basePort, List<Host> hosts, boolean ownAddresses) {
         List<Candidate> sentinels = new ArrayList<>();
         for (int i = 0; i < options.sentinels(); i++) {
@@ -139,7 +139,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         return sentinels;
     }
 
-    /** The address behind the highest one, of those that differ in their last number. */
+    /** The IPv4 address after the highest taken one, comparing only the last number. */
     public static String next(List<String> taken) {
         int highest = 0;
         String network = "127.0.0.";

@@ -14,14 +14,14 @@ import org.clusterarium.embeddednode.node.ServerKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.scenario.RedisCores;
 
-/** What a process of a lab is: a server with keys, or a Sentinel. */
+/** Provides the start configuration of a lab process: a server with keys, or a Sentinel. */
 @FunctionalInterface
 public interface LabCore {
     /**
-     * How the process starts its next life, from the files that it left.
+     * The parameters for the process's next start, read from the files that it left.
      *
-     * @param address that it has now
-     * @throws NodeStartException if they cannot be read
+     * @param address its current address
+     * @throws NodeStartException if the files cannot be read
      */
     EmbeddedNode.Start next(NodeTap tap, NodeAddress address) throws NodeStartException;
 

@@ -18,7 +18,7 @@ import org.clusterarium.simulator.scenario.ClusterLayout;
 public final class LabFormation {
     private static final long LIMIT_SECONDS = 30;
     private static final long POLL_MILLIS = 5;
-    /** On a busy machine one side of a handshake may give it up after the other has finished it: they are introduced again. */
+    /** After this time the MEETs are repeated. On a busy machine one side may abandon a handshake that the other has finished. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final ClusterLayout layout;
@@ -36,7 +36,7 @@ public final class LabFormation {
     /**
      * Forms the cluster and waits until every node says that its state is ok.
      *
-     * @param identified told of every node's id before any bus message is sent
+     * @param identified receives every node's id before any bus message is sent
      */
     public static void form(ClusterLayout layout, LabTransport transport, BiConsumer<NodeAddress, NodeId> identified)
             throws IOException, InterruptedException, LabStartException {

@@ -31,22 +31,22 @@ final class LabHost {
         return address;
     }
 
-    /** Its nodes have the other address from their next start on. */
+    /** Changes the host's address. Its nodes use it from their next start on. */
     void moveTo(String other) {
         address = other;
     }
 
-    /** On which all its nodes have their files. */
+    /** The disk on which all its nodes keep their files. */
     LabDisk disk() {
         return disk;
     }
 
-    /** These ports belong to a node of this host, even while it is down. */
+    /** Reserves a node's ports for this host, even while the node is down. */
     void reserve(NodeAddress node) {
         ownPorts.addAll(List.of(node.port(), node.busPort()));
     }
 
-    /** The node will not use these ports again. */
+    /** Releases the ports of a node that will not use them again. */
     void release(NodeAddress node) {
         ownPorts.removeAll(List.of(node.port(), node.busPort()));
     }
@@ -55,12 +55,12 @@ final class LabHost {
         return ownPorts.contains(port);
     }
 
-    /** A node of this host listens there. */
+    /** Notes that a node of this host listens on the port. */
     void opened(int port) {
         openPorts.add(port);
     }
 
-    /** Any other process may listen there from now on. */
+    /** Notes that the port is closed; any other process may listen there from now on. */
     void closed(int port) {
         openPorts.remove(port);
     }
@@ -90,7 +90,7 @@ final class LabHost {
             }
         }
 
-        /** Ends early when the disk is healed, so that a node can be killed that waits for it. */
+        /** Blocks for the simulated fsync time. Returns early when the disk is healed, so that a waiting node can be killed. */
         @Override
         public void awaitSync() {
             long start = System.nanoTime();

@@ -24,11 +24,11 @@ final class LabNetwork {
     private final List<LabHost> hosts;
     private final NodeRandom random = new NodeRandom(EmbeddedNode.newSeed());
     private final HostLines lines = new HostLines();
-    /** Who opened the connections that no node has accepted yet. */
+    /** The host that opened each connection that no node has accepted yet. */
     private final Map<Connection, LabHost> openers = new ConcurrentHashMap<>();
 
     private volatile boolean hasSlowLines;
-    /** By the names of hosts, which stay when their addresses change. */
+    /** The current partition. It refers to hosts by name, because their addresses can change. */
     private volatile Separation separation = Separation.NONE;
 
     private volatile Fault.Weather weather = Fault.Weather.QUIET;
@@ -36,7 +36,11 @@ final class LabNetwork {
 
     private record Connection(InetSocketAddress client, InetSocketAddress server) {}
 
-    /** @param hosts the lab's own list, which grows; safe from any thread */
+    /**
+     * Creates the network.
+     *
+     * @param hosts the lab's own list, which grows; it must be thread-safe
+     */
     LabNetwork(List<LabHost> hosts) {
         this.hosts = hosts;
     }
@@ -72,7 +76,7 @@ final class LabNetwork {
         hasSlowLines = !lines.isEmpty();
     }
 
-    /** Makes it whole and quiet. */
+    /** Removes all partitions and delays. */
     synchronized void heal() {
         separation = Separation.NONE;
         weather = Fault.Weather.QUIET;
@@ -85,12 +89,12 @@ final class LabNetwork {
         isBorderClosed = true;
     }
 
-    /** Whether nodes may connect there. The port of a node that has ended may belong to another program: it leads nowhere until the node is back. */
+    /** Whether nodes may connect to this address. The port of a stopped node may belong to another program, so a closed border blocks it until the node is back. */
     boolean leadsTo(String ip, int port) {
         return !isBorderClosed || hosts.stream().anyMatch(host -> host.address().equals(ip) && host.listensAt(port));
     }
 
-    /** A node has ended. It will not accept the connections that waited for it. */
+    /** Forgets the pending connections to a node that has ended. */
     void ended(NodeAddress node) {
         openers.keySet()
                 .removeIf(waiting -> ip(waiting.server()).equals(node.host())
@@ -139,7 +143,7 @@ final class LabNetwork {
         return between + lines.delayMicros(from, to, bytes, System.nanoTime() / NANOS_PER_MICRO, random);
     }
 
-    /** From one host to another, by their names. */
+    /** The route from one host to another, identified by their names. */
     private final class Line implements NodeNetwork.Route {
         private final String from;
         private final String to;

@@ -39,13 +39,13 @@ public record LabOptions(
     public static final LabOptions SENTINELS =
             new LabOptions(3, 1, 2, 6_379, 5_000, ServerVersion.REDIS_7_0.label(), 3);
 
-    /** From the port of the servers to that of the Sentinel beside them, as from 6379 to 26379. */
+    /** The offset from a server's port to that of the Sentinel on its host, as from 6379 to 26379. */
     static final int TO_SENTINEL = 20_000;
 
     /** Bus ports are 10000 higher and must exist, for every node of a host. */
     private static final int HIGHEST_BASE_PORT = 55_435;
 
-    /** Nodes that answer as they do by default. */
+    /** Creates options for a cluster whose nodes behave like the default version, Redis 7.0. */
     public LabOptions(int hosts, int masters, int replicas, int basePort, long nodeTimeoutMillis) {
         this(hosts, masters, replicas, basePort, nodeTimeoutMillis, ServerVersion.REDIS_7_0.label());
     }
@@ -150,7 +150,7 @@ public record LabOptions(
         return masters * (replicas + 1);
     }
 
-    /** Nodes of the fullest host. */
+    /** The largest number of nodes on one host. */
     public int nodesPerHost() {
         return (nodes() + hosts - 1) / hosts;
     }

@@ -66,7 +66,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         return new NodeAddress(host.address(), now.port(), now.busPort());
     }
 
-    /** The process has the ports of this address from its next start on. */
+    /** Gives the process the ports of this address from its next start on. */
     void moveTo(NodeAddress other) {
         host.release(ports);
         host.reserve(other);
@@ -78,7 +78,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         return id;
     }
 
-    /** The id is known as soon as the node was asked for it the first time, before it sends any bus message. */
+    /** Records the node's id. It is known once the node was first asked for it, before it sends any bus message. */
     void identified(NodeId identity) {
         id = identity;
         identifiedAt = address();
@@ -90,7 +90,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         return state;
     }
 
-    /** The node now; only after it was identified. */
+    /** The node's current description. Call it only after the node was identified. */
     synchronized LabNode describe() {
         NodeId identity = id;
         if (identity == null) {
@@ -130,7 +130,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         }
     }
 
-    /** The node ended by itself, e.g. by SHUTDOWN: the same to a watcher as a kill. */
+    /** Handles a node that exited on its own, e.g. by SHUTDOWN. To a watcher this looks like a kill. */
     private synchronized void exited(EmbeddedNode node) {
         if (node.equals(running)) {
             running = null;
@@ -164,7 +164,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         }
     }
 
-    /** Members of a cluster stay who they are; other servers are known by their address. */
+    /** Updates the id after an address change: cluster nodes keep theirs, other servers get one derived from the new address. */
     @Override
     public synchronized void moved() {
         require(running == null, "still runs");

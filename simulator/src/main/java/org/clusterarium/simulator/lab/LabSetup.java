@@ -8,7 +8,7 @@ import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** What the servers of a lab are started as, and how they find each other. */
+/** Configures the servers of a lab and joins them into a deployment. */
 interface LabSetup {
     /** A server at this address; those that are started later are empty and belong to no cluster yet. */
     LabCore server(NodeAddress address, Path folder);
@@ -32,9 +32,9 @@ interface LabSetup {
     NodeId identify(NodeAddress server) throws IOException;
 
     /**
-     * Returns when all that run have found each other.
+     * Joins the running nodes, and returns when they have all found each other.
      *
-     * @param identified told of every node's id as soon as it is known
+     * @param identified receives every node's id as soon as it is known
      */
     void form(BiConsumer<NodeAddress, NodeId> identified) throws IOException, InterruptedException, LabStartException;
 }

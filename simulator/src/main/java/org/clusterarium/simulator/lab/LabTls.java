@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.driver.Tls;
  * @param folder with three PEM files, named as the script gen-test-certs.sh of Redis names them
  */
 public record LabTls(Path folder) implements LabTransport {
-    /** What clients must trust. */
+    /** The CA certificate that clients must trust. */
     public Path authority() {
         return folder.resolve("ca.crt").toAbsolutePath();
     }
@@ -25,7 +25,7 @@ public record LabTls(Path folder) implements LabTransport {
         return folder.resolve("redis.crt").toAbsolutePath();
     }
 
-    /** PKCS#8, without a password. */
+    /** The private key, in PKCS#8 without a password. */
     public Path key() {
         return folder.resolve("redis.key").toAbsolutePath();
     }

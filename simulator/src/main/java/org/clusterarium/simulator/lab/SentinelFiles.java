@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Masters with replicas and the Sentinels that watch them: the configuration file with which each of them starts first. */
+/** Generates the initial configuration files for a lab of masters, replicas and Sentinels. */
 public final class SentinelFiles {
     private static final String NAME = "mymaster";
     /** The {@code failover-timeout} of all masters of a lab. */
@@ -22,7 +22,7 @@ public final class SentinelFiles {
     /** The master of each replica. */
     private final Map<String, NodeAddress> masterOf = new LinkedHashMap<>();
 
-    /** Master and replicas are on as many hosts as there are. */
+    /** Assigns the roles, spreading each master and its replicas over as many hosts as possible. */
     public SentinelFiles(LabOptions options, LabAddresses addresses) {
         this.options = options;
         Map<String, Deque<NodeAddress>> free = new LinkedHashMap<>();
@@ -83,7 +83,7 @@ public final class SentinelFiles {
         return text.toString();
     }
 
-    /** The lines by which a Sentinel knows what it watches. */
+    /** The configuration lines that make a Sentinel monitor a master. */
     public static String monitor(String name, NodeAddress master, MonitorSettings settings) {
         StringBuilder text = new StringBuilder("sentinel monitor " + name + " " + master.host() + " " + master.port()
                 + " " + settings.quorum() + "\n");
@@ -99,7 +99,7 @@ public final class SentinelFiles {
         return options.sentinels() / 2 + 1;
     }
 
-    /** With what the file of every server and every Sentinel begins. */
+    /** The lines with which every server and Sentinel configuration begins. */
     public static String common(NodeAddress address, String place) {
         return "bind " + address.host() + "\nbind-source-addr " + address.host() + "\nprotected-mode no\nport "
                 + address.port() + "\n" + place;

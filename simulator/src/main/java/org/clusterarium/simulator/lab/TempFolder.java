@@ -95,7 +95,7 @@ public final class TempFolder implements AutoCloseable {
         }
     }
 
-    /** What cannot be removed now stays for another time; the lab starts anyway. */
+    /** Removes an abandoned folder. A failure is only logged: the lab starts anyway, and a later one tries again. */
     private static void removeUnlessBusy(Path folder, FileChannel lock) {
         try {
             remove(folder, lock);

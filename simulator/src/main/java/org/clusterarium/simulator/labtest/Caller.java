@@ -9,9 +9,11 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who has opened a connection to the relay: a server, a Sentinel or the application. All of them may have the same IP address, so it reads the first bytes.
+ * Identifies the opener of a connection to the relay: a server, a Sentinel or the application. All of them may have the same IP address, so it reads the first
+ * bytes.
  *
- * <p>A message of the cluster bus begins with the id of its sender. Replicas and Sentinels log in with their {@link #signature}: the default user accepts any password.
+ * <p>A message of the cluster bus begins with the id of its sender. Replicas and Sentinels log in with their {@link #signature}: the default user accepts any
+ * password.
  */
 final class Caller {
     /** The id of the sender ends here in a message of the cluster bus. The ids of other nodes come later. */
@@ -29,8 +31,10 @@ final class Caller {
     private volatile @Nullable Server server;
 
     /**
+     * Creates the caller of a new connection.
+     *
      * @param servers all servers and Sentinels
-     * @param handshakes the connection that was taken for each replica's, until it has logged in; shared by all callers
+     * @param handshakes for each replica, the connection presumed to be its own until it has logged in; shared by all callers
      * @param isBus whether the connection leads to the target's bus port
      */
     Caller(List<Server> servers, Map<Server, Caller> handshakes, Server target, boolean isBus) {
@@ -70,7 +74,7 @@ final class Caller {
         server = (opening.equals(PING) ? replicaInHandshake() : signer()).orElse(null);
     }
 
-    /** The connection has ended, or has gone on after its PING. */
+    /** Drops the presumption that this is a replica's handshake. Called when the connection ends or sends more after its PING. */
     void endHandshake() {
         handshakes.values().remove(this);
     }
@@ -84,7 +88,7 @@ final class Caller {
                 .findFirst();
     }
 
-    /** A replica sends PING before it logs in, and so may the application. The replica waits for the answer, and says so. Its next command settles the question. */
+    /** Guesses which replica sent a bare PING, which the application may also send. A waiting replica shows {@code handshake} in ROLE; its next command settles it. */
     private Optional<Server> replicaInHandshake() {
         return servers.stream()
                 .filter(one -> one.state() == Server.State.RUNNING && !one.equals(target))
@@ -93,7 +97,11 @@ final class Caller {
                 .findFirst();
     }
 
-    /** @param role {@code slave}, the master's host and port, the state of the link, and the offset */
+    /**
+     * Whether a ROLE reply shows a replica in a handshake with the target.
+     *
+     * @param role {@code slave}, the master's host and port, the state of the link, and the offset
+     */
     private boolean waitsForTarget(List<NodeReply> role) {
         return role.size() == 5
                 && role.get(1).exact().equals(target.announced().host())

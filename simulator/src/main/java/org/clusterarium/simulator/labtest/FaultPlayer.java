@@ -102,7 +102,11 @@ final class FaultPlayer {
         return awaitSuccessor(replicas, master);
     }
 
-    /** @param ignored a server that does not learn of the failover */
+    /**
+     * Waits until one of the replicas has become a master.
+     *
+     * @param ignored a server that does not learn of the failover
+     */
     private Effect awaitSuccessor(List<Server> replicas, Server ignored) {
         List<String> promoted = new ArrayList<>();
         if (!logbook.await(timeout, () -> promoted.addAll(mastersAmong(replicas, List.of(ignored))))) {
@@ -134,7 +138,7 @@ final class FaultPlayer {
     }
 
     private Effect handOver(Server master, List<Server> replicas) {
-        // Sentinels refuse until they have fresh news of a replica
+        // Sentinels refuse until they have recent INFO from a replica
         logbook.await(
                 timeout,
                 () -> roles.isCluster()

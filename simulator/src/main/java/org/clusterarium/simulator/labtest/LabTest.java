@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Plays faults while an application uses a lab, and judges how it copes. The lab ends with {@link #close()} or with the JVM. */
 public final class LabTest implements AutoCloseable {
     private static final long CALM_MILLIS = 1_000;
-    /** How long an application that still fails gets after the repair. */
+    /** The extra time to recover after the repair, for an application that still fails. */
     private static final long LAST_CHANCE_MILLIS = 1_500;
 
     private static final int LONGEST_LINE = 300;
-    /** Such lines, and empty ones, would push the messages out of a report. */
+    /** Matches stack frames and empty lines, which would push the real messages out of a report. */
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at|File|\\.\\.\\.) .*|\\s*");
 
     private final LabTestOptions options;
@@ -75,7 +75,7 @@ public final class LabTest implements AutoCloseable {
                 roles.discoveryServers().stream().map(Server::announced).toList(), roles.masterName());
     }
 
-    /** Such as {@code Valkey 9.1.2} or {@code Java nodes}. */
+    /** The name of the servers' product, such as {@code Valkey 9.1.2} or {@code Java nodes}. */
     public String serverName() {
         InfoReply info = InfoReply.of(bed.servers().getFirst().ask("INFO", "server"));
         return options.server().isEmpty()
@@ -207,7 +207,7 @@ public final class LabTest implements AutoCloseable {
         }
     }
 
-    /** Reports each write once. Only a master that restarts empty loses old writes, so the others need not be kept after that fault. */
+    /** Returns the lost writes, each only once. Earlier writes are kept only until the fault that restarts a master empty, which alone can lose them. */
     private List<Answer> takeLostWrites(TestedFault fault) {
         List<Sighting> seen = logbook.since(0);
         player.awaitHealth();

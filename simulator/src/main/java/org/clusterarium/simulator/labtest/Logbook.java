@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.clusterarium.simulator.survival.Sighting;
 
-/** The clock of a test, and what the lab has seen, in order. Safe from any thread. */
+/** The clock of a test, and the log of its observations in time order. Safe from any thread. */
 final class Logbook {
     private static final long POLL_MILLIS = 50;
 
@@ -23,7 +23,11 @@ final class Logbook {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
-    /** @param sighting made from the time */
+    /**
+     * Appends an observation.
+     *
+     * @param sighting creates it from the current time
+     */
     synchronized void add(LongFunction<Sighting> sighting) {
         seen.add(sighting.apply(now()));
     }

@@ -21,7 +21,11 @@ final class ProcessSuspension {
 
     private ProcessSuspension() {}
 
-    /** @throws LabTestException if the system refuses */
+    /**
+     * Suspends or resumes a process.
+     *
+     * @throws LabTestException if the system refuses
+     */
     static void set(long pid, boolean isSuspended) {
         String system = System.getProperty("os.name");
         boolean isDone = system.startsWith("Windows")
@@ -60,7 +64,11 @@ final class ProcessSuspension {
         }
     }
 
-    /** @param arguments each an {@code Integer}, or a {@code Long} for a handle */
+    /**
+     * Calls a native function.
+     *
+     * @param arguments each an {@code Integer}, or a {@code Long} for a handle
+     */
     private static Object call(SymbolLookup library, String function, ValueLayout result, Object... arguments) {
         MemoryLayout[] layouts = Arrays.stream(arguments)
                 .map(argument -> argument instanceof Long ? JAVA_LONG : JAVA_INT)

@@ -19,14 +19,14 @@ import org.clusterarium.simulator.survival.Sighting.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of a test: every connection to a server passes here. It accepts connections to a dead server and closes them at their first
- * bytes, because it would not see attempts that the system refuses.
+ * A TCP proxy through which every connection to a test's servers passes. It accepts connections to a dead server and closes them at their first bytes, because it
+ * would not see attempts that the system refuses.
  */
 final class Relay implements AutoCloseable {
     private static final BiPredicate<Server, Server> NOWHERE = (one, other) -> false;
     private static final int BACKLOG = 511;
     private static final long POLL_MILLIS = 10;
-    /** Servers speak as soon as they are connected. A caller that is silent for so long is the application. */
+    /** Servers send data as soon as they connect. A caller that stays silent this long is the application. */
     private static final int SILENCE_MILLIS = 500;
 
     private final List<Server> servers;
@@ -61,7 +61,7 @@ final class Relay implements AutoCloseable {
         });
     }
 
-    /** Holds back all data between the server and these others until {@link #heal}, as TCP would send it again and again. */
+    /** Holds back all data between the server and these others until {@link #heal}, as TCP retransmission would. */
     void cut(Server server, List<Server> others) {
         cut = (one, other) -> one.equals(server) && others.contains(other);
     }
@@ -70,7 +70,7 @@ final class Relay implements AutoCloseable {
         cut = NOWHERE;
     }
 
-    /** A dead server never sends again what the network holds back. What is on its way still arrives. */
+    /** Closes a dead server's held-back connections, because it would never retransmit their data. Data already in flight still arrives. */
     void dropHeld(Server server) {
         links.stream().filter(link -> link.joins(server) && link.isHeld()).forEach(link -> link.end(Cause.BY_SERVER));
     }
@@ -96,7 +96,7 @@ final class Relay implements AutoCloseable {
         private final Socket callee = new Socket();
         private final Server target;
         private final Caller source;
-        /** Hears only the application. */
+        /** Records only the application's traffic. */
         private final Wiretap tap;
         /** The state of the target when the connection came. */
         private final State found;

@@ -30,7 +30,7 @@ record Roles(Testbed bed, String masterName) {
     }
 
     /**
-     * The masters with their slots, if all running advisers agree on them; otherwise none.
+     * The masters with their slots, if all running discovery servers agree on them; otherwise none.
      *
      * @param ignored servers that are not asked, because they are cut off
      */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A server or a Sentinel of the test. It announces the address of its {@link Relay}, and listens behind it. Safe from any thread. */
 final class Server {
-    /** What others notice when they talk to the server. */
+    /** The state of the server as its peers experience it. */
     enum State {
         RUNNING,
         SUSPENDED,
@@ -27,7 +27,7 @@ final class Server {
     private final NodeAddress hidden;
     private final Path folder;
     private final ServerProcess.Launcher launcher;
-    /** Has its own lock, because a question to a suspended server waits. */
+    /** The control connection. It has its own lock, because a request to a suspended server blocks. */
     private final Line line = new Line();
 
     private volatile State state = State.DEAD;
@@ -83,7 +83,7 @@ final class Server {
         return state;
     }
 
-    /** Tells later whether the process that runs now still does. */
+    /** Returns a test for whether the current process is still running at a later time. */
     BooleanSupplier sameLife() {
         ServerProcess now = process;
         return () -> now != null && now.equals(process);
@@ -102,7 +102,11 @@ final class Server {
         }
     }
 
-    /** @param after {@code DEAD} or {@code WITHOUT_POWER} */
+    /**
+     * Kills the process.
+     *
+     * @param after its state afterwards: {@code DEAD} or {@code WITHOUT_POWER}
+     */
     synchronized void kill(State after) {
         state = after;
         ServerProcess ending = process;
@@ -125,7 +129,7 @@ final class Server {
         kill(State.DEAD);
     }
 
-    /** Asks behind the relay. Returns {@link NodeReply.Unreachable#CLOSED} if the server does not answer. */
+    /** Sends a command directly, bypassing the relay. Returns {@link NodeReply.Unreachable#CLOSED} if the server does not reply. */
     NodeReply ask(String... command) {
         return ask(NodeCommand.of((Object[]) command));
     }
@@ -136,7 +140,11 @@ final class Server {
         return reply.answered() ? reply : line.ask(command);
     }
 
-    /** @throws LabTestException if the server answers with an error, or not at all */
+    /**
+     * Sends a command that must succeed.
+     *
+     * @throws LabTestException if the server replies with an error, or not at all
+     */
     NodeReply require(String... command) {
         return require(NodeCommand.of((Object[]) command));
     }

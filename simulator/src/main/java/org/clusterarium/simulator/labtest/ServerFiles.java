@@ -17,7 +17,7 @@ import org.clusterarium.simulator.lab.SentinelFiles;
 
 /** Prepares the servers of a test. Java nodes and real servers get the same configuration file. */
 final class ServerFiles {
-    /** What a real server prints. */
+    /** The file that gets a real server's output. */
     static final String LOG = "server.log";
 
     private final LabOptions options;
@@ -33,7 +33,11 @@ final class ServerFiles {
         this.root = root;
     }
 
-    /** @param hidden where the server listens, behind the relay */
+    /**
+     * Prepares a server.
+     *
+     * @param hidden where the server listens, behind the relay
+     */
     Server server(Candidate announced, NodeAddress hidden) throws IOException {
         NodeAddress address = announced.address();
         String role = options.sentinels() > 0
@@ -65,7 +69,11 @@ final class ServerFiles {
         return prepare(announced, hidden, role + more, false);
     }
 
-    /** @param hidden where the Sentinel listens, behind the relay */
+    /**
+     * Prepares a Sentinel.
+     *
+     * @param hidden where the Sentinel listens, behind the relay
+     */
     Server sentinel(Candidate announced, NodeAddress hidden) throws IOException {
         NodeAddress address = announced.address();
         String more = """

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 
-/** One life of a server: a Java node in this process, or a real server. */
+/** A running server process: a Java node in this JVM, or a real server. */
 interface ServerProcess {
     /** As SIGKILL. Returns when the server is gone. */
     void kill();

@@ -78,7 +78,7 @@ final class Testbed implements AutoCloseable {
         return all;
     }
 
-    /** Those with keys. */
+    /** The data servers, without the Sentinels. */
     List<Server> servers() {
         return servers;
     }
@@ -161,7 +161,7 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    /** Whether a master has this write. Holds only just after all servers were asked for their {@link #replication}. */
+    /** Whether a master has this write. Valid only just after {@link #replication} was called for all servers. */
     boolean has(Lineage.Position write) {
         synchronized (lineage) {
             return lineage.survives(write);

@@ -10,7 +10,7 @@ import org.clusterarium.simulator.survival.Conversation.Exchange;
 import org.clusterarium.simulator.survival.Lineage.Position;
 import org.clusterarium.simulator.survival.Sighting;
 
-/** Writes into the logbook what passes on one connection of the application. Safe from any thread. */
+/** Records the traffic of one application connection in the logbook. Safe from any thread. */
 final class Wiretap {
     private final String server;
     private final Conversation conversation;
@@ -18,7 +18,11 @@ final class Wiretap {
     private final Logbook logbook;
     private final Supplier<Optional<Position>> position;
 
-    /** @param position asks the server how far its replication stream is */
+    /**
+     * Creates a tap.
+     *
+     * @param position asks the server for its position in the replication stream
+     */
     Wiretap(Server server, CommandTable table, Logbook logbook, Supplier<Optional<Position>> position) {
         this.server = server.name();
         this.isAlive = server.sameLife();
@@ -34,7 +38,7 @@ final class Wiretap {
     /**
      * Call it before the application gets the bytes: its next write would move the position.
      *
-     * @return false if the application must not get them, because the server died before it told the position
+     * @return false if the application must not get them, because the server died before it reported the position
      */
     boolean received(byte[] bytes, int length) {
         List<Exchange> done;

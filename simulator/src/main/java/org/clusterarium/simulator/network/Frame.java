@@ -6,7 +6,7 @@ import org.clusterarium.simulator.network.SimulatedConnection.Side;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What travels on a connection; when it runs, it arrives.
+ * A packet on a simulated connection. Running it delivers it.
  *
  * @param from the side that sent it
  * @param payload of {@link Kind#DATA}
@@ -16,7 +16,7 @@ record Frame(
         Side from,
         Kind kind,
         @Nullable Object payload) implements Runnable {
-    /** The size of questions, and of what TCP itself sends. */
+    /** The assumed size in bytes of commands and of TCP control packets. */
     private static final int SMALL = 64;
 
     enum Kind {
@@ -26,7 +26,7 @@ record Frame(
         CLOSE
     }
 
-    /** How much it is on the wire, about. */
+    /** Its approximate size on the wire. */
     int bytes() {
         return switch (payload) {
             case BusMessage message -> BusCodec.encodedLength(message);

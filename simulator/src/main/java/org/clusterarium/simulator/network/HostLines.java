@@ -5,15 +5,19 @@ import java.util.Map;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.model.deployment.Fault;
 
-/** Lines of single hosts that are slower than the network between the others. For one thread. */
+/** Models the extra delay and the limited bandwidth of single hosts' network links. Not thread-safe. */
 public final class HostLines {
     private static final long MICROS_PER_MILLI = 1_000;
 
     private final Map<String, Fault.OfLine> slow = new HashMap<>();
-    /** Until when each direction of a line has something to carry. */
+    /** Until when each direction of a link is busy with earlier messages. */
     private final Map<String, Long> busyUntil = new HashMap<>();
 
-    /** @param host as messages name it */
+    /**
+     * Sets or heals the fault of a host's link.
+     *
+     * @param host the name or address by which messages refer to it
+     */
     public void change(String host, Fault.OfLine line) {
         if (line instanceof Fault.HealLine) {
             slow.remove(host);
@@ -31,7 +35,7 @@ public final class HostLines {
         return slow.isEmpty();
     }
 
-    /** A host is known by another name from now on. */
+    /** Moves a host's link fault to its new name. */
     public void rename(String former, String now) {
         Fault.OfLine line = slow.remove(former);
         if (line != null) {
@@ -40,7 +44,7 @@ public final class HostLines {
     }
 
     /**
-     * By how many microseconds the lines of both hosts delay a message that is sent now. What does not fit through waits for its turn.
+     * By how many microseconds the lines of both hosts delay a message that is sent now. On a narrow line it queues behind earlier messages.
      *
      * @param bytes length of the message
      */

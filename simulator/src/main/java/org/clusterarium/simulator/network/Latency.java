@@ -4,8 +4,8 @@ import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.model.deployment.Fault;
 
 /**
- * How long a message is on its way: uniform between the bounds of the weather; a lost packet costs the time after which TCP sends it again, and everything
- * behind it on the same connection waits.
+ * The delay of messages: uniform between the bounds of the network conditions. A lost packet adds TCP's retransmission time, and delays the later ones on its
+ * connection.
  */
 public record Latency(Fault.Weather weather) {
     public static final Latency LAN = new Latency(Fault.Weather.QUIET);

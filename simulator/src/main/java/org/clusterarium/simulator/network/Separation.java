@@ -4,10 +4,10 @@ import java.util.Set;
 import org.clusterarium.model.deployment.Fault;
 
 /**
- * Hosts between which nothing passes.
+ * A network partition between a group of hosts and all other hosts.
  *
- * @param group hosts on the one side, by any name that is theirs alone; empty if nothing is cut
- * @param isOneWay whether the group still hears the others
+ * @param group the hosts on one side, by any unique name; empty if nothing is cut
+ * @param isOneWay whether the group still receives traffic from the other hosts
  */
 public record Separation(Set<String> group, boolean isOneWay) {
     public static final Separation NONE = new Separation(Set.of(), false);
@@ -16,7 +16,7 @@ public record Separation(Set<String> group, boolean isOneWay) {
         group = Set.copyOf(group);
     }
 
-    /** What a cut does to hosts that go by these names. */
+    /** The partition that a cut causes for the hosts with these names. */
     public static Separation of(Fault.Cut cut, Set<String> group) {
         return new Separation(group, cut instanceof Fault.Mute);
     }

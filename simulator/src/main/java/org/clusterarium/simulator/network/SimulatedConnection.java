@@ -6,8 +6,8 @@ import org.clusterarium.embeddednode.core.NodeRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP connection: two directions, each first-in first-out. A partition holds frames back (TCP keeps sending them again) and lets
- * them through when it is healed; it resets nothing by itself.
+ * A TCP connection: two directions, each first-in first-out. A partition holds frames back (TCP retransmits them) and lets them through when it is healed; it resets
+ * nothing by itself.
  */
 public final class SimulatedConnection {
     /** The two sides; also the index of the direction away from that side. */
@@ -20,7 +20,7 @@ public final class SimulatedConnection {
         }
     }
 
-    /** What one side knows and has on the way to the other. */
+    /** The state of one side of the connection, and of the frames that it has sent. */
     static final class Half {
         final String ip;
 
@@ -47,7 +47,7 @@ public final class SimulatedConnection {
             return !held.isEmpty();
         }
 
-        /** What was held back, which is so no longer. */
+        /** Removes and returns the frames that were held back. */
         List<Frame> takeHeld() {
             List<Frame> taken = held;
             held = List.of();
@@ -67,8 +67,10 @@ public final class SimulatedConnection {
     private List<Frame> early = List.of();
 
     /**
-     * @param chance decides how long its payloads travel
-     * @param onlyLooks whether it must leave no trace in what others see
+     * Creates a connection.
+     *
+     * @param chance the random source for its delays
+     * @param onlyLooks whether it belongs to an observer, and so must not affect the run
      */
     SimulatedConnection(SimulatedNetwork network, Addresses ways, NodeRandom chance, boolean onlyLooks) {
         this.network = network;
@@ -87,7 +89,7 @@ public final class SimulatedConnection {
      */
     record Addresses(String openerIp, String targetIp, int port) {}
 
-    /** Whether it belongs to an observer: it changes nothing for the others, not even by chance. */
+    /** Whether it belongs to an observer: it does not affect the run, not even its random numbers. */
     public boolean onlyLooks() {
         return onlyLooks;
     }
@@ -138,7 +140,7 @@ public final class SimulatedConnection {
         return network;
     }
 
-    /** Closes this end; the other end hears of it in order. */
+    /** Closes this end. The other end sees the close after the data that was sent before it. */
     public void close(Endpoint from) {
         Side side = sideOf(from);
         if (side != null) {
@@ -156,7 +158,7 @@ public final class SimulatedConnection {
         }
     }
 
-    /** This end ceases to exist without a word, as in a power cut; who writes to it later gets a reset once the host is back. */
+    /** Drops this end silently, as in a power cut. If the peer writes to it later, it gets a reset once the host is back. */
     public void vanish(Endpoint from) {
         Side side = sideOf(from);
         if (side != null) {
@@ -185,7 +187,7 @@ public final class SimulatedConnection {
         return port;
     }
 
-    /** The opener learned that it is connected: what it wrote early goes out now. */
+    /** Marks the connection as established, notifies the opener, and sends what the opener wrote before. */
     void establish() {
         established = true;
         Endpoint end = opener.end;

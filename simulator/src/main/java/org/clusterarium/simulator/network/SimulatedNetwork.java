@@ -15,7 +15,7 @@ import org.clusterarium.simulator.network.SimulatedConnection.Side;
  * it, and a partition holds traffic back until it is healed or the ends give up.
  */
 public final class SimulatedNetwork {
-    /** Where clients are. There are some on each side of every cut, as in a lab on real sockets: nothing keeps them from any host. */
+    /** The IP address of all clients. No partition separates them from any host, as in a lab on real sockets. */
     public static final String CLIENTS = "192.0.2.1";
 
     private static final long FIRST_RETRY_MICROS = 1_000_000;
@@ -25,14 +25,14 @@ public final class SimulatedNetwork {
     private final NodeRandom random;
     private final Map<String, Listener> listeners = new HashMap<>();
     private final HostLines lines = new HostLines();
-    /** By the addresses of hosts. */
+    /** The current partition; it refers to hosts by address. */
     private Separation separation = Separation.NONE;
 
     private final Set<String> hostsDown = new LinkedHashSet<>();
     /** Connections with frames held back, in the order in which the first was held. */
     private final Set<SimulatedConnection> withheld = new LinkedHashSet<>();
 
-    /** Between clients and servers: what happens to the network between hosts does not concern them. */
+    /** The latency between clients and servers. Faults of the network between hosts do not change it. */
     private final Latency nearby;
 
     private Latency latency;
@@ -45,17 +45,21 @@ public final class SimulatedNetwork {
         this.latency = latency;
     }
 
-    /** Delays between hosts, drawn from now on. */
+    /** Sets the latency between hosts from now on. */
     public void latency(Latency changed) {
         this.latency = changed;
     }
 
-    /** Payloads handed over so far. */
+    /** The number of payloads delivered so far. */
     public long messages() {
         return messages;
     }
 
-    /** @param address {@code ip:port} */
+    /**
+     * Registers a listener.
+     *
+     * @param address {@code ip:port}
+     */
     public void listen(String address, Listener listener) {
         listeners.put(address, listener);
     }
@@ -73,15 +77,15 @@ public final class SimulatedNetwork {
         hostsDown.remove(ip);
     }
 
-    /** Opens a connection; {@link Endpoint#connected} or {@link Endpoint#closed} follows, after two minutes without an answer. */
+    /** Opens a connection. {@link Endpoint#connected} or {@link Endpoint#closed} follows; without a reply, the attempt is closed after two minutes. */
     public SimulatedConnection connect(Endpoint opener, String openerIp, String targetIp, int port) {
         return connect(opener, new Addresses(openerIp, targetIp, port), random, false);
     }
 
     /**
-     * Opens a connection for an observer, with random numbers of its own: the traffic of all others is what it would be without it.
+     * Opens an observer's connection. It has its own random numbers, so that it does not change any other traffic.
      *
-     * @param chance decides how long questions and answers travel
+     * @param chance the random source for its delays
      */
     public SimulatedConnection look(Endpoint opener, String openerIp, String targetIp, int port, NodeRandom chance) {
         return connect(opener, new Addresses(openerIp, targetIp, port), chance, true);
@@ -94,7 +98,7 @@ public final class SimulatedNetwork {
         return connection;
     }
 
-    /** Cuts hosts off, by their addresses, instead of those that were cut before: what can arrive again does so in its order. */
+    /** Replaces the current partition, which names hosts by address. Held frames that can pass again are delivered in order. */
     public void separate(Separation between) {
         separation = between;
         for (SimulatedConnection connection : new ArrayList<>(withheld)) {
@@ -225,7 +229,7 @@ public final class SimulatedNetwork {
     /** A listening port of a running process. */
     @FunctionalInterface
     public interface Listener {
-        /** Accepts a connection; the answer is this side's end of it. */
+        /** Accepts a connection and returns this side's end of it. */
         Endpoint accept(SimulatedConnection connection);
     }
 }

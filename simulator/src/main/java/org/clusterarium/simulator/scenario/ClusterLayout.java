@@ -16,10 +16,10 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param members all nodes, in the order in which they were named
  */
 public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards) {
-    /** Up to here every pair is introduced: 66 commands for 12 nodes. */
+    /** Up to this many nodes, every pair gets a MEET: 66 commands for 12 nodes. */
     private static final int MEET_ALL_LIMIT = 12;
 
-    /** The placement only needs some order of its own; every lab of the same shape shall look the same. */
+    /** A fixed seed, so that all labs of the same shape get the same placement. */
     private static final long PLACEMENT_SEED = 1;
 
     public ClusterLayout {
@@ -38,7 +38,7 @@ public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards
                 ReplicaPlacementPlanner.place(nodes, replicas, PLACEMENT_SEED));
     }
 
-    /** What the node is told before it knows other nodes: its slots if it is a master, and a config epoch of its own. */
+    /** The commands for a node before it meets others: its slots if it is a master, and a config epoch of its own. */
     public List<String[]> claims(int member) {
         List<String[]> commands = new ArrayList<>();
         for (PlannedShard shard : shards) {
@@ -55,7 +55,7 @@ public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards
         return commands;
     }
 
-    /** Introductions the node has to make. */
+    /** The CLUSTER MEET commands for a node. */
     public List<String[]> meets(int member) {
         List<String[]> commands = new ArrayList<>();
         if (members.size() <= MEET_ALL_LIMIT) {
@@ -69,9 +69,8 @@ public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards
     }
 
     /**
-     * Introductions that the node makes a second time when all know each other. A node takes nothing but identities from a handshake and
-     * would learn slots and roles from the next heartbeat only, up to a second later; a MEET of an acquaintance is a heartbeat. Large
-     * clusters leave it to gossip.
+     * A second round of MEETs, for when all nodes know each other. A handshake carries only identities, so slots and roles would follow up to a second later. A MEET
+     * to a known node acts as a heartbeat. Large clusters rely on gossip instead.
      */
     public List<String[]> greetings(int member) {
         List<String[]> commands = new ArrayList<>();

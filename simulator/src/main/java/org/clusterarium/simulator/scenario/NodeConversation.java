@@ -25,7 +25,7 @@ public final class NodeConversation {
         return node;
     }
 
-    /** Sends a command ten times per second until the reply is as wanted; then tells it. */
+    /** Sends a command ten times per second until the reply matches; then passes it to {@code done}. */
     public void until(Predicate<NodeReply> wanted, Consumer<NodeReply> done, String... command) {
         if (!client.isOpen()) {
             client = simulation.connect(node);

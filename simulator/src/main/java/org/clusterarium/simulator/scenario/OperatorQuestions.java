@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 
-/** What an operator asks several nodes again and again, until each has answered as wanted. */
+/** Repeats commands to several nodes until each gives the expected reply. */
 public final class OperatorQuestions {
     private final Simulation simulation;
     private int pending;

@@ -16,7 +16,7 @@ import org.clusterarium.simulator.engine.CoreFactory;
 
 /** Starts the real node core for a simulation: a cluster node with its AOF on. */
 public final class RedisCores implements CoreFactory {
-    /** Simulated disks are memory, and simulations may run for hours. */
+    /** The AOF size from which it is rewritten. It is small, because simulated disks are memory and simulations may run for hours. */
     private static final long LARGEST_AOF = 128 << 10;
 
     private final long nodeTimeoutMillis;
@@ -40,7 +40,7 @@ public final class RedisCores implements CoreFactory {
         this.settings = settings;
     }
 
-    /** A node without a process of its own: the numbers of nodes are all that it learns from outside. */
+    /** The host facts of a simulated node, which has no process of its own: only the shared node numbers and the script engine. */
     private record SimulatedProcess(NodeNumbers nodeNumbers) implements HostFacts {
         @Override
         public ScriptHost scripts() {
@@ -62,7 +62,7 @@ public final class RedisCores implements CoreFactory {
                 request.nowMicros()));
     }
 
-    /** The settings of a cluster's node in a lab, on real sockets or simulated: it keeps its keys in an AOF alone and begins to copy them at once. */
+    /** The settings of a cluster's node in a lab, on real sockets or simulated: it persists to an AOF only, and starts a full sync without delay. */
     public static ConfigStore configuration(NodeAddress address, long nodeTimeoutMillis, ServerVersion answerAs) {
         ConfigStore config = new ConfigStore();
         config.set(Directives.PORT, (long) address.port());

@@ -14,7 +14,7 @@ import org.clusterarium.simulator.engine.Simulation;
 public final class SimulatedCluster {
     private static final int FIRST_PORT = 7000;
 
-    /** Most hosts that share the third number of their addresses. */
+    /** The number of hosts per /24 subnet. */
     private static final int HOSTS_PER_NET = 200;
 
     private static final long SECOND = 1_000_000;
@@ -89,7 +89,7 @@ public final class SimulatedCluster {
                 simulation, simulation.nodes(), layout.members().size(), limitMicros);
     }
 
-    /** Nodes that do not think the cluster is fine now, for error messages; runs a virtual second to ask them. */
+    /** The nodes that do not report a healthy cluster, for error messages. Asking them takes one virtual second. */
     public List<SimulatedNode> complaining() {
         List<SimulatedNode> content = new ArrayList<>();
         List<NodeConversation> operators = simulation.nodes().stream()

@@ -107,7 +107,11 @@ public final class SimulationRun {
         return run(this::drawnPlan);
     }
 
-    /** @param plan asked for when the cluster is formed */
+    /**
+     * Runs the simulation with these faults.
+     *
+     * @param plan called once the cluster is formed
+     */
     SimulationVerdict run(Supplier<ChaosPlan> plan) {
         long startedNanos = System.nanoTime();
         Optional<String> failure = Optional.empty();
@@ -148,7 +152,7 @@ public final class SimulationRun {
         return Optional.empty();
     }
 
-    /** As an experiment says it. */
+    /** Formats a fault as a line of an experiment. */
     private String line(Fault fault) {
         if (!(fault instanceof Fault.OfNode ofNode)) {
             return FaultLines.write(fault);

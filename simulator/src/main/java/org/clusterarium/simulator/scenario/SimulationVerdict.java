@@ -51,7 +51,7 @@ public record SimulationVerdict(
     }
 
     /**
-     * The verdict itself if the run was good.
+     * Returns this verdict if the run succeeded.
      *
      * @throws SimulationException otherwise
      */

@@ -13,10 +13,10 @@ import org.clusterarium.simulator.engine.CoreFactory;
 public final class SentinelCores implements CoreFactory {
     private final Files files;
 
-    /** What a node is, and its configuration file before its first start. */
+    /** A node's kind and its initial configuration file. */
     public record First(ServerKind kind, String file) {}
 
-    /** Knows every node, also those that are added later. */
+    /** Provides the initial configuration of every node, including nodes added later. */
     @FunctionalInterface
     public interface Files {
         First of(String ip, int port);

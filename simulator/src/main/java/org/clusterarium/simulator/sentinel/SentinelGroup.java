@@ -13,7 +13,7 @@ import org.clusterarium.simulator.engine.SimulatedClient;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 
-/** The hosts of a group, what their nodes are configured as, and whether all see the same. */
+/** Sets up the hosts and configuration files of a simulated Sentinel group, and checks whether all its nodes agree. */
 final class SentinelGroup {
     private static final int FIRST_PORT = 6379;
     private static final int SENTINEL_PORT = 26379;
@@ -23,7 +23,7 @@ final class SentinelGroup {
     private final Simulation simulation;
     private final SentinelGroupOptions options;
 
-    /** Adds one host for each Sentinel; the servers of a master are on as many hosts as there are. */
+    /** Adds one host for each Sentinel, and spreads each master and its replicas over as many hosts as possible. */
     SentinelGroup(Simulation simulation, SentinelGroupOptions options) {
         this.simulation = simulation;
         this.options = options;
@@ -54,7 +54,7 @@ final class SentinelGroup {
         return FIRST_PORT + master * (options.replicas() + 1) + copy;
     }
 
-    /** Every node starts with the files of this group. */
+    /** A factory that starts each node with this group's configuration files. */
     static CoreFactory cores(SentinelGroupOptions options) {
         return new SentinelCores((ip, port) -> new SentinelCores.First(
                 port == SENTINEL_PORT ? ServerKind.SENTINEL : ServerKind.REDIS, initialFile(options, ip, port)));
@@ -87,7 +87,7 @@ final class SentinelGroup {
                                 + "\n");
     }
 
-    /** Runs until all Sentinels know each other, all servers, and the same masters, which say that they are masters and are followed by the rest. */
+    /** Runs until all Sentinels know each other and all servers, and agree on the masters, and all servers have the matching roles. */
     boolean awaitAgreement(long limitMicros) {
         long deadline = simulation.nowMicros() + limitMicros;
         while (!disagreement().isEmpty()) {
@@ -98,7 +98,7 @@ final class SentinelGroup {
         return true;
     }
 
-    /** What is not as it should be; empty when all is. Takes a virtual second. */
+    /** Describes where the nodes disagree; empty if all agree. Takes a virtual second. */
     String disagreement() {
         Map<String, String> answers = new TreeMap<>();
         List<SimulatedClient> clients = new ArrayList<>();

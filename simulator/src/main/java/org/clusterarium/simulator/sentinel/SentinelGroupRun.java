@@ -21,14 +21,14 @@ import org.clusterarium.simulator.invariant.OneFailoverLeaderPerEpoch;
 import org.clusterarium.simulator.network.Latency;
 
 /**
- * Sentinels over replicated servers, in virtual time: faults drawn from the seed, then peace, after which all must agree on one master each, which the other
- * servers follow. The invariants watch every event.
+ * Simulates Sentinels with replicated servers under random faults. After healing, all must agree on each master, and the other servers must follow it. The
+ * invariants watch every event.
  */
 public final class SentinelGroupRun {
     private static final long SECOND = 1_000_000;
     private static final long MILLISECOND = 1_000;
     private static final long SETTLE_LIMIT = 300 * SECOND;
-    /** Answers count for five seconds, and the worst weather and retries of TCP delay them by a few more. */
+    /** Replies count for five seconds; the worst latency and TCP retransmissions can delay them by a few more. */
     private static final long OPINION_MICROS = 10 * SECOND;
 
     private final SentinelGroupOptions options;

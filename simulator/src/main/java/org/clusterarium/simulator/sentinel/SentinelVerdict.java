@@ -17,7 +17,7 @@ public record SentinelVerdict(
         int promotions,
         String traceHash) {
     /**
-     * The verdict itself if the run was good.
+     * Returns this verdict if the run succeeded.
      *
      * @throws IllegalStateException otherwise, with the options that repeat the run
      */

@@ -18,7 +18,7 @@ import org.clusterarium.simulator.survival.Sighting.Hangup;
 /** Judges one fault from what the lab did and saw. */
 public final class Analysis {
     private static final int MAX_TALLIES = 8;
-    /** Without a sign of trouble, only a pause of so many usual intervals is a failure. Random keys cause shorter ones. */
+    /** Without other signs of trouble, a pause counts as an outage only after this many average intervals. Random keys cause shorter pauses. */
     private static final int SILENT_INTERVALS = 10;
 
     private static final int TROUBLED_INTERVALS = 3;
@@ -27,6 +27,8 @@ public final class Analysis {
     private Analysis() {}
 
     /**
+     * Analyses one fault.
+     *
      * @param usage before the fault
      * @param seen from the start of the fault to the end of the observation, in order
      * @param lost acknowledged writes that no master has any more, in order
@@ -121,7 +123,7 @@ public final class Analysis {
         }));
     }
 
-    /** Texts that differ only in their numbers are alike. */
+    /** Counts equal texts, ignoring their numbers, and keeps the most frequent ones. */
     private static List<Tally> tally(Stream<Tally> all) {
         Map<String, Tally> alike = new LinkedHashMap<>();
         all.filter(one -> one.count() > 0)

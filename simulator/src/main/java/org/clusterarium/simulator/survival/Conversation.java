@@ -21,7 +21,7 @@ public final class Conversation {
     private final Deque<Sent> waiting = new ArrayDeque<>();
     private final List<Call> transaction = new ArrayList<>();
     private boolean isResp3;
-    /** Replies no longer follow commands one by one. */
+    /** Set after SUBSCRIBE in RESP2, MONITOR or CLIENT REPLY: replies then no longer match commands one to one. */
     private boolean isListener;
 
     private record Sent(Call call, long atMillis) {}
@@ -41,7 +41,7 @@ public final class Conversation {
         requests.authenticated(true);
     }
 
-    /** The application has sent these bytes. */
+    /** Parses bytes that the application has sent. */
     public void sent(byte[] bytes, int length, long nowMillis) {
         requests.feed(bytes, 0, length);
         for (byte[][] words : requests.drain()) {
@@ -60,7 +60,7 @@ public final class Conversation {
         }
     }
 
-    /** The server has sent these bytes. Commands of a transaction count when EXEC succeeds. */
+    /** Parses bytes from the server and returns the completed exchanges. Commands of a transaction count when EXEC succeeds. */
     public List<Exchange> received(byte[] bytes, int length) {
         List<Exchange> done = new ArrayList<>();
         for (String head : replies.feed(bytes, length)) {
@@ -125,7 +125,7 @@ public final class Conversation {
             return heads;
         }
 
-        /** Returns whether an item ends with this letter. */
+        /** Consumes one character of a header line; returns whether it ends an item. */
         private boolean take(char letter) {
             if (letter != '\n') {
                 if (letter != '\r' && line.length() < LONGEST_LINE) {

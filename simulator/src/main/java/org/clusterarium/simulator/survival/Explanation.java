@@ -38,7 +38,11 @@ public final class Explanation {
         return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
     }
 
-    /** @param behind when the servers were ready and the application was not */
+    /**
+     * Explains the outcome in a few sentences.
+     *
+     * @param behind the period in which the servers were ready and the application was not
+     */
     List<String> of(Verdict verdict, Span behind, boolean hasFailed, List<Answer> lost) {
         List<String> why = new ArrayList<>(List.of(servers()));
         if (verdict == Verdict.ENDED) {

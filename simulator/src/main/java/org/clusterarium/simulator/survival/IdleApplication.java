@@ -12,6 +12,8 @@ public final class IdleApplication {
     private IdleApplication() {}
 
     /**
+     * Explains why the application counts as idle.
+     *
      * @param seen since the application started, or since the last fault
      * @param millis how long that is
      * @param nodes the addresses that the application got

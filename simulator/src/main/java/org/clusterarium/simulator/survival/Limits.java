@@ -5,13 +5,13 @@ import java.util.List;
 import org.clusterarium.simulator.survival.Outcome.Verdict;
 
 /**
- * What an application may suffer in each fault. It must also recover by itself.
+ * The longest outage and the most lost writes that are allowed in each fault. The application must also recover on its own.
  *
  * @param outageMillis at least 0
  * @param lostWrites at least 0
  */
 public record Limits(long outageMillis, long lostWrites) {
-    /** Some faults lose writes with every client, so the user must choose the figures. */
+    /** No limits. Some faults lose writes with every client, so the user must choose the figures. */
     public static final Limits NONE = new Limits(Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** @throws IllegalArgumentException if a limit is negative */

@@ -7,12 +7,12 @@ import java.util.Set;
 import org.clusterarium.model.parse.InfoReply;
 
 /**
- * Tells from replication ids and offsets whether a write still exists. This works for every command, without a look at the data. A promoted replica
- * starts a new id and reports up to which offset it shares the old one. Not safe for several threads.
+ * Decides from replication ids and offsets whether a write still exists. This works for every command, without reading the data. A promoted replica starts a new id
+ * and reports up to which offset it shares the old one. Not safe for several threads.
  */
 public final class Lineage {
     private final Set<Fork> forks = new HashSet<>();
-    /** The last id of each server that was a master then. */
+    /** The replication id of each server that was a master when it was last observed. */
     private final Map<String, String> ofMasters = new HashMap<>();
 
     /**
@@ -22,10 +22,10 @@ public final class Lineage {
      */
     public record Position(String replicationId, long offset) {}
 
-    /** The child has what the parent had before this offset. */
+    /** A change of replication id: the child shares the parent's data before this offset. */
     private record Fork(String parent, String child, long offset) {}
 
-    /** Learns from an answer to {@code INFO replication}, and returns where the server is. */
+    /** Records a reply to {@code INFO replication}, and returns the server's position. */
     public Position observe(String server, InfoReply info) {
         String id = info.text("master_replid").orElse("").intern();
         long shared = info.number("second_repl_offset").orElse(-1);

@@ -24,11 +24,11 @@ public record Outcome(
 
     /** Whether the application recovered. */
     public enum Verdict {
-        /** By itself, within the timeout of the test. */
+        /** It recovered on its own, within the timeout of the test. */
         RECOVERED("recovered"),
-        /** Only after the timeout, or when the old master was back. */
+        /** It recovered only after the timeout, or when the old master was back. */
         LATE("recovered late"),
-        /** Not while the lab watched, although all servers were back. */
+        /** It did not recover during the test, although all servers were back. */
         STUCK("did not recover"),
         /** Its process ended. */
         ENDED("ended");
@@ -52,10 +52,18 @@ public record Outcome(
         }
     }
 
-    /** @param atMillis when the server acknowledged it; negative before the fault */
+    /**
+     * An acknowledged write that was lost.
+     *
+     * @param atMillis when the server acknowledged it; negative before the fault
+     */
     public record LostWrite(long atMillis, String server, String command, String key) {}
 
-    /** @param text the first of several that are alike */
+    /**
+     * A text and how often it occurred.
+     *
+     * @param text the first of several that differ only in their numbers
+     */
     public record Tally(String text, long count) {}
 
     /** How long the servers needed until they could serve all keys again. */

@@ -1,7 +1,7 @@
 package org.clusterarium.simulator.survival;
 
 /**
- * What the lab did to play a fault. Servers are {@code host:port}.
+ * The record of one played fault. Servers are {@code host:port}.
  *
  * @param server the master that the fault hit
  * @param successor the replica that replaced it; empty if none did

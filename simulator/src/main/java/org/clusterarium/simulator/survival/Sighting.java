@@ -2,7 +2,7 @@ package org.clusterarium.simulator.survival;
 
 import java.util.Optional;
 
-/** Something that the lab saw of the application. Times are milliseconds of the lab's clock, servers are {@code host:port}. */
+/** One observation of the application: a reply, a closed connection, output or its exit. Times are milliseconds of the lab's clock, servers are {@code host:port}. */
 public sealed interface Sighting {
     long atMillis();
 
@@ -25,12 +25,12 @@ public sealed interface Sighting {
             return error.split(" ", 2)[0];
         }
 
-        /** Libraries try sub-commands of CLIENT that only some servers know. */
+        /** Whether the reply is an error. Errors of CLIENT do not count: libraries try sub-commands that only some servers know. */
         boolean isFailure() {
             return !error.isEmpty() && !call.name().startsWith("CLIENT ");
         }
 
-        /** Client libraries handle these errors in their ordinary work. */
+        /** Whether the reply is a success, or an error that client libraries handle routinely: MOVED, ASK or NOSCRIPT. */
         boolean isRoutine() {
             return !isFailure()
                     || error.startsWith("MOVED ")

@@ -10,13 +10,13 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.survival.Sighting.Answer;
 
 /**
- * What the application does regularly while all is well. It fails when one of these flows stops.
+ * The application's regular traffic while the lab is healthy. It fails when one of these flows stops.
  *
  * @param flows the busiest first; empty if the application did too little
  */
 public record Usage(List<Flow> flows) {
     private static final int FEWEST_COMMANDS = 3;
-    /** The pauses of a flow that is so many times slower than the busiest one would look like failures. */
+    /** Flows that are this many times slower than the busiest one are ignored: their pauses would look like outages. */
     private static final int RAREST = 10;
 
     /**
@@ -35,8 +35,10 @@ public record Usage(List<Flow> flows) {
     }
 
     /**
-     * @param calm what the lab saw before a fault
-     * @param millis how long that took
+     * Derives the flows from the traffic before a fault.
+     *
+     * @param calm what the lab saw in that period
+     * @param millis how long the period was
      * @param masters with their slots; outside a cluster, the master has all
      */
     public static Usage of(List<Sighting> calm, long millis, Map<String, SlotSet> masters) {

@@ -6,7 +6,7 @@ import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Something that comes into a simulation from outside; all else follows from its seed. */
+/** An external input to a simulation; everything else follows from its seed. */
 public sealed interface Happening {
     /** A fault, or its end. */
     @WireName("Inject")

@@ -9,7 +9,7 @@ import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Ports of one simulated host: containers of one machine may all announce the same. */
+/** Allocates the ports of one simulated host. Containers of one machine may all announce the same port. */
 final class HostPorts {
     static final String SPREAD_ALREADY =
             "No replica can be moved away from its master: all are on other hosts already, or there is no other host";
@@ -42,10 +42,10 @@ final class HostPorts {
     }
 
     /**
-     * A place for one more replica: on the host with the fewest nodes, and where its shard is not yet if there is such a host.
+     * A place for one more replica: the host with the fewest nodes, preferring hosts without a node of its shard.
      *
-     * @param taken hosts that have the shard
-     * @param all nodes that there are
+     * @param taken hosts that have a node of the shard
+     * @param all all existing nodes
      */
     static Candidate forReplica(List<Host> hosts, Set<String> taken, Collection<Candidate> all) {
         Host host = hosts.stream()

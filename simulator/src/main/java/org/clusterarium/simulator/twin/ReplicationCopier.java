@@ -23,11 +23,11 @@ import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
-/** Makes a {@link ReplicationTwin} of what servers and Sentinels say. */
+/** Builds a {@link ReplicationTwin} from the reports of servers and Sentinels. */
 final class ReplicationCopier {
     private static final String PRIORITY = "replica-priority";
 
-    /** What decides who is promoted, which writes are taken, and what is left after a restart. */
+    /** The options that are copied. They decide which replica is promoted, which writes are accepted, and what survives a restart. */
     private static final Set<String> COPIED =
             Set.of(PRIORITY, "appendonly", "save", "min-replicas-to-write", "min-replicas-max-lag");
 
@@ -45,7 +45,7 @@ final class ReplicationCopier {
         this.reports = shown.sentinels();
     }
 
-    /** A server as it is found. */
+    /** A server of the original deployment. */
     private record Original(NodeId id, NodeAddress address, Optional<NodeId> master, Host host) {}
 
     ReplicationTwin copy() {
@@ -73,7 +73,7 @@ final class ReplicationCopier {
                 Twin.version(shown));
     }
 
-    /** Without them the successor and the time of a failover would be a guess. */
+    /** Throws if the Sentinels' settings are unknown. Without them the successor and the time of a failover would be a guess. */
     private void requireKnownSettings() {
         if (!reports.isEmpty() && reports.masterNames().isEmpty()) {
             throw new IllegalArgumentException("None of the Sentinels at "
@@ -90,7 +90,7 @@ final class ReplicationCopier {
         }
     }
 
-    /** Those that are shown, and dead ones that only Sentinels remember. */
+    /** The servers in the snapshot, plus dead ones that only Sentinels remember. */
     private List<Original> originals() {
         Map<String, Original> found = new LinkedHashMap<>();
         for (ClusterNode node : shown.topology().nodes()) {
@@ -169,7 +169,7 @@ final class ReplicationCopier {
         return settings;
     }
 
-    /** Whether it answers us, or one of the others. */
+    /** Whether the Sentinel replies to us, or another Sentinel reaches it. */
     private boolean lives(SentinelReport sentinel) {
         return sentinel.answers()
                 || reports.masterNames().stream()

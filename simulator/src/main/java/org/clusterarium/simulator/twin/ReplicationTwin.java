@@ -22,8 +22,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Variant;
 
 /**
- * Masters with replicas that exist outside a cluster, and the Sentinels that watch them, as a simulation copies them. All of them start with files that
- * name the others, as after a power cut of the whole deployment. Keys, passwords and the scripts of Sentinels are not copied.
+ * Describes a simulated copy of real non-cluster masters, their replicas and their Sentinels. All of them start with files that name the others, as after a power
+ * cut of the whole deployment. Keys, passwords and the scripts of Sentinels are not copied.
  *
  * @param monitors what the Sentinels watch; empty where there are none, and then no replica is promoted
  * @param answerAs the server whose behaviour the nodes have, as {@link ServerVersion#label} names it
@@ -54,7 +54,11 @@ public record ReplicationTwin(
         }
     }
 
-    /** @param isDown whether it was dead, and is not started; the others still count it when they vote */
+    /**
+     * A Sentinel of the copy.
+     *
+     * @param isDown whether it was dead, and is not started; the others still count it when they vote
+     */
     public record Sentinel(String host, NodeAddress address, NodeId id, boolean isDown) {}
 
     /**
@@ -106,9 +110,9 @@ public record ReplicationTwin(
     }
 
     /**
-     * The twin of what is shown.
+     * Copies the deployment in a snapshot.
      *
-     * @param configuration of each server, as far as it told it
+     * @param configuration of each server, as far as it is known
      * @throws IllegalArgumentException saying what cannot be copied, and why
      */
     public static ReplicationTwin of(DeploymentSnapshot shown, Map<NodeId, Map<String, String>> configuration) {
@@ -199,7 +203,7 @@ public record ReplicationTwin(
             List<Server> others = new ArrayList<>(all);
             others.remove(one);
             Set<String> taken = hostsOf(one.master(), others);
-            // one that others follow stays: they know it by its address
+            // do not move a server that has replicas: they know it by its address
             boolean isFollowed =
                     others.stream().anyMatch(other -> other.master().equals(one.address()));
             if (!one.isMaster() && !isFollowed && taken.contains(one.host()) && taken.size() < hosts.size()) {

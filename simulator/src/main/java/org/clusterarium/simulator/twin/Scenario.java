@@ -9,8 +9,7 @@ import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.SentinelFiles;
 
 /**
- * All that decides what a simulation does: with what it begins, its seed, and what comes from outside. Equal scenarios run equally, event by event, on any
- * machine.
+ * The complete input of a simulation: its initial deployment, its seed, and the external events. Equal scenarios run equally, event by event, on any machine.
  *
  * @param network between the hosts, until something changes it
  * @param writesPerSecond of the client that measures outages, 1 … 100,000
@@ -21,17 +20,17 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
     public static final int DEFAULT_WRITES = 1_000;
 
     private static final int MAX_WRITES = 100_000;
-    /** Detection, election, and once again. */
+    /** A failover may take this many node timeouts: detection and election, then both once more. */
     private static final int LONGEST_TIMEOUTS = 4;
 
     private static final long REST_MILLIS = 20_000;
 
-    /** With what a simulation begins. */
+    /** The deployment with which a simulation begins. */
     public sealed interface Stage {
         /** {@code cluster-node-timeout}, or {@code down-after-milliseconds} of Sentinels. */
         long timeoutMillis();
 
-        /** Servers that writes go to. */
+        /** The number of masters that receive writes. */
         int masters();
 
         /** How long a failover may take; what is still down by then needs help. */
@@ -47,7 +46,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         Stage changed(Variant variant);
     }
 
-    /** Nodes that form a cluster, or groups with Sentinels, as a lab on real sockets does. */
+    /** A new cluster or Sentinel deployment, formed from options as a lab on real sockets is. */
     @WireName("Lab")
     public record Sized(LabOptions options) implements Stage {
         @Override
@@ -127,7 +126,11 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         return downAfterMillis + 2 * failoverTimeoutMillis + REST_MILLIS;
     }
 
-    /** @param atMicros after the beginning of the simulation, at least 0 */
+    /**
+     * An external event with its time.
+     *
+     * @param atMicros after the beginning of the simulation, at least 0
+     */
     public record Moment(long atMicros, Happening happening) {}
 
     /** @throws IllegalArgumentException if a figure is out of its range, or a moment is before the one that it follows */
@@ -147,7 +150,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         }
     }
 
-    /** In which nothing happens from outside. */
+    /** A scenario on a new lab, without external events. */
     public static Scenario of(LabOptions options, long seed) {
         return of(new Sized(options), seed);
     }
@@ -183,11 +186,11 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
     }
 
     /**
-     * Another future: up to a moment the same happens, and then something else.
+     * Forks the scenario: it stays the same up to a moment, and then continues differently.
      *
      * @param fromMicros after the beginning
-     * @param instead happens right after it
-     * @param keepsFaults whether the faults that came later come again; commands do not, for they were meant for another state
+     * @param instead happens right after that moment
+     * @param keepsFaults whether later faults are repeated; later commands never are, because they were meant for another state
      */
     public Scenario fork(long fromMicros, List<Happening> instead, boolean keepsFaults) {
         List<Moment> all = new ArrayList<>();

@@ -7,7 +7,7 @@ import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 
-/** Scenarios as text, to be saved and shared: a line for each thing, or all in one line with semicolons between. */
+/** Writes and reads scenarios as text, to be saved and shared: in several lines, or in one line with semicolons as separators. */
 public final class ScenarioText {
     private static final String NAME = "Simulation";
     private static final RecordFile<Scenario> FILE =
@@ -15,7 +15,7 @@ public final class ScenarioText {
 
     private ScenarioText() {}
 
-    /** A line for each thing. */
+    /** Writes a scenario in several lines. */
     public static String write(Scenario scenario) {
         StringBuilder text = new StringBuilder();
         try {

@@ -30,8 +30,8 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.watch.Variant;
 
 /**
- * A cluster that exists, as a simulation copies it: hosts, nodes with their ids, roles and slots, and settings. Its nodes start with a nodes.conf that
- * names all others, as after a power cut of the whole cluster. Keys are not copied.
+ * Describes a simulated copy of a real cluster: hosts, nodes with their ids, roles and slots, and settings. Its nodes start with a nodes.conf that names all others,
+ * as after a power cut of the whole cluster. Keys are not copied.
  *
  * @param answerAs the server whose behaviour the nodes have, as {@link ServerVersion#label} names it
  * @param settings of all nodes, by the names of their directives
@@ -86,7 +86,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     }
 
     /**
-     * This one, unless the program has no memory for so many nodes: 2000 need 6 GB.
+     * Returns this twin after checking its size: 2000 nodes would need 6 GB of memory.
      *
      * @throws IllegalArgumentException if it is too large
      */
@@ -102,10 +102,10 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     }
 
     /**
-     * The twin of what is shown.
+     * Copies the cluster in a snapshot.
      *
-     * @param settings as the servers tell them; those that a Java node does not know are left out when it starts
-     * @throws IllegalArgumentException if it is no cluster, for which there is {@link ReplicationTwin}, or has no node
+     * @param settings as the servers report them; those that a Java node does not know are left out when it starts
+     * @throws IllegalArgumentException if it has no node or is not a cluster; use {@link ReplicationTwin} for other deployments
      */
     public static Twin of(DeploymentSnapshot shown, Map<String, String> settings) {
         ClusterTopology topology = shown.topology();
@@ -146,7 +146,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 node.slots().ranges());
     }
 
-    /** The server that is most like the first one that tells its version. */
+    /** The label of the supported server version that is closest to the first version that a node reports. */
     static String version(DeploymentSnapshot shown) {
         String version = shown.nodes().values().stream()
                 .map(NodeStatus::version)

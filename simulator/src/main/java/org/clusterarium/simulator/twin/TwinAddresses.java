@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.LabAddresses;
 
-/** Where the copies of hosts are in a simulation. The simulated network needs an IP address for each host, but the hosts of a lab may share one. */
+/** Assigns addresses to the simulated copies of hosts. The simulated network needs an IP address for each host, but the hosts of a lab may share one. */
 public final class TwinAddresses {
     private TwinAddresses() {}
 

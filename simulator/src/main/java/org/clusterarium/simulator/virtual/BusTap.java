@@ -24,7 +24,7 @@ import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
 import org.clusterarium.simulator.lab.BusContents;
 
-/** Writes what a simulation does into a timeline: messages with both their ends, processes, and what the nodes tell of themselves. */
+/** Records a simulation into a timeline: bus messages with sender and receiver, process changes, and the nodes' trace events. */
 final class BusTap implements SimulationObserver {
 
     /** One end of a bus connection. */
@@ -34,20 +34,24 @@ final class BusTap implements SimulationObserver {
     private final RecordedTimeline timeline;
     private final Function<SimulatedNode, Optional<NodeId>> identity;
     private final Map<BusMessage, List<BusTraffic>> inFlight = new IdentityHashMap<>();
-    /** Who is at the other end of a link that was accepted: known once it has sent something. */
+    /** The peer of each accepted link, known once it has sent a message. */
     private final Map<End, NodeId> callers = new HashMap<>();
 
     private final Map<NodeId, SimulatedNode> members = new HashMap<>();
     private boolean recording;
 
-    /** @param identity of a process, as the timeline knows it */
+    /**
+     * Creates a tap.
+     *
+     * @param identity returns the id by which the timeline knows a node
+     */
     BusTap(Simulation simulation, RecordedTimeline timeline, Function<SimulatedNode, Optional<NodeId>> identity) {
         this.simulation = simulation;
         this.identity = identity;
         this.timeline = timeline;
     }
 
-    /** From now on; how the cluster was formed is not told. */
+    /** Starts recording. Earlier events, such as forming the cluster, are not recorded. */
     void record() {
         recording = true;
     }

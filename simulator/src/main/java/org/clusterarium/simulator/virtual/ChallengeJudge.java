@@ -12,12 +12,12 @@ import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.engine.VirtualClock;
 import org.clusterarium.simulator.twin.Scenario;
 
-/** Judges an attempt at a challenge. Each check runs in a future of its own, so the user's lab stays as it is. */
+/** Judges an attempt at a challenge. Each check runs in its own fork of the simulation, so the user's lab stays as it is. */
 public final class ChallengeJudge {
     private ChallengeJudge() {}
 
     /**
-     * Simulates all that the user did once more for each check. That can take some seconds.
+     * Replays the user's actions once for each check. That can take some seconds.
      *
      * @param scenario of the user's lab, up to the moment of the origin
      * @param sinceMicros when the challenge began, on the clock of the lab

@@ -18,7 +18,7 @@ import org.clusterarium.simulator.twin.ReplicationTwin.Monitor;
 import org.clusterarium.simulator.twin.ReplicationTwin.Sentinel;
 import org.clusterarium.simulator.twin.ReplicationTwin.Server;
 
-/** Copies of servers and Sentinels that exist, which know each other from their files. */
+/** The server groups of a {@link ReplicationTwin}. Their configuration files already name each other. */
 record CopiedServers(ReplicationTwin twin) implements ServerGroups {
     @Override
     public List<Host> hosts() {

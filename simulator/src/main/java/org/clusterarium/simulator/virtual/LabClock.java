@@ -1,17 +1,11 @@
 package org.clusterarium.simulator.virtual;
 
-/**
- * How the time of a virtual lab goes by. A simulation is single-threaded, while people and programs may want something of it at any moment: the
- * clock says when it is their turn.
- */
+/** Schedules outside work on a virtual lab. A simulation is single-threaded, so requests from other threads must run between its events. */
 @FunctionalInterface
 public interface LabClock {
-    /** Time stands until {@link VirtualLab#runFor} is called, always on the same thread, on which all other calls come, too. */
+    /** Runs work at once. Time advances only in {@link VirtualLab#runFor}, and all calls must come from one thread. */
     LabClock STANDING = Runnable::run;
 
-    /**
-     * Does work between two events of the simulation, on the thread that lets time go by: at once if it is called there, later otherwise. Never
-     * blocks.
-     */
+    /** Runs work between two events, on the simulation's thread: at once if it is called there, later otherwise. Never blocks. */
     void betweenEvents(Runnable work);
 }

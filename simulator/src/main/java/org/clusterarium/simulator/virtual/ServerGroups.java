@@ -29,16 +29,16 @@ interface ServerGroups {
         return false;
     }
 
-    /** The servers of these. */
+    /** The servers that are dead from the beginning. */
     default List<ClusterNode> dead() {
         return List.of();
     }
 
     /**
-     * What must be so before the simulation begins.
+     * A condition on a node's INFO that must hold before the simulation begins.
      *
      * @param section of INFO
-     * @param isSo whether it is, by the answer
+     * @param isSo tests the reply
      */
     record Condition(NodeAddress of, String section, Predicate<String> isSo) {}
 

@@ -28,10 +28,18 @@ final class VirtualCreate {
     private final CompletableFuture<String> printed = new CompletableFuture<>();
     private final ClusterLayout layout;
 
-    /** @param tries more than 1 for what works only when gossip has spread */
+    /**
+     * A command for one node, with a test of its reply.
+     *
+     * @param tries more than 1 for commands that succeed only after gossip has spread
+     */
     private record Order(NodeAddress node, String[] words, Predicate<NodeReply> isDone, int tries) {}
 
-    /** @throws IllegalArgumentException if a word names no server of the lab, or the servers are too few */
+    /**
+     * Parses the arguments and plans the cluster.
+     *
+     * @throws IllegalArgumentException if a word names no server of the lab, or the servers are too few
+     */
     VirtualCreate(VirtualLab lab, List<String> words) {
         this.lab = lab;
         int replicas = 0;
@@ -53,7 +61,11 @@ final class VirtualCreate {
         }
     }
 
-    /** @param words the arguments of this program */
+    /**
+     * Whether the arguments ask for {@code cluster create}.
+     *
+     * @param words the arguments of this program
+     */
     static boolean isAsked(List<String> words) {
         return words.size() > 1 && words.subList(0, 2).equals(List.of("cluster", "create"));
     }
@@ -65,7 +77,7 @@ final class VirtualCreate {
                 .orElseThrow(() -> new IllegalArgumentException(address + " is no server of this simulation"));
     }
 
-    /** Completes when every server says that the cluster works, or with the first answer that does not fit. */
+    /** Sends the commands. Completes with the output when every server reports {@code cluster_state:ok}, or at the first unexpected reply. */
     CompletionStage<String> run() {
         String[] info = {"CLUSTER", "INFO"};
         for (int i = 0; i < members.size(); i++) {

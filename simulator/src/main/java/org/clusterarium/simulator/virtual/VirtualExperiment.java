@@ -6,16 +6,16 @@ import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.simulator.workload.WriteCheck;
 
-/** An experiment on a lab whose time the caller lets go by. It goes on with each new snapshot, so the run does not depend on how the caller divides the time. */
+/** Runs an experiment on a lab whose time the caller advances. It steps at each new snapshot, so the run does not depend on how the caller slices the time. */
 public final class VirtualExperiment {
     private final VirtualLab lab;
     private final ExperimentDriver driver;
-    /** Kept when it is over: later experiments are not part of this one. */
+    /** The result, fixed when the experiment ends, so that later experiments do not affect it. */
     private Optional<ExperimentRun.Result> result = Optional.empty();
 
     private String problem = "";
 
-    /** Begins it now. */
+    /** Starts the experiment now. */
     public VirtualExperiment(Experiment experiment, VirtualLab lab) {
         this.lab = lab;
         driver = new ExperimentDriver(
@@ -23,7 +23,7 @@ public final class VirtualExperiment {
         advance();
     }
 
-    /** Carries out an experiment on a lab whose time stands, for at most so many microseconds. */
+    /** Runs an experiment on a lab with a manual clock, for at most {@code limitMicros} of virtual time. */
     public static VirtualExperiment play(Experiment experiment, VirtualLab lab, long limitMicros) {
         VirtualExperiment begun = new VirtualExperiment(experiment, lab);
         WriteCheck writes = new WriteCheck(lab::verifyWrites);

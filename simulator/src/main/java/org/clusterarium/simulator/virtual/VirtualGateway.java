@@ -18,7 +18,7 @@ import org.clusterarium.simulator.engine.SimulatedClient;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 
-/** Commands for the nodes of a simulation. Answers come while its time goes by, on the thread that lets it. */
+/** Sends commands to the nodes of a simulation. Replies arrive as virtual time advances, on the simulation's thread. */
 final class VirtualGateway implements ClusterGateway {
     private final Simulation simulation;
     private final LabClock clock;
@@ -38,18 +38,15 @@ final class VirtualGateway implements ClusterGateway {
     }
 
     /**
-     * From outside of all hosts, as clients and operators are.
+     * A gateway that connects from outside all hosts, as clients and operators do.
      *
-     * @param onSend told of each command as it leaves
+     * @param onSend called for each command as it is sent
      */
     static VirtualGateway outside(Simulation simulation, LabClock clock, BiConsumer<NodeAddress, NodeCommand> onSend) {
         return new VirtualGateway(simulation, clock, simulation::connect, onSend);
     }
 
-    /**
-     * From each node's own host, so that nodes that are cut off are watched, too, for questions that change nothing: the simulation does what it
-     * would do without them.
-     */
+    /** A gateway for read-only commands, which do not change the run. It connects from each node's own host, so it also reaches cut-off nodes. */
     static VirtualGateway onlooker(Simulation simulation, LabClock clock, long seed) {
         NodeRandom chance = new NodeRandom(seed);
         return new VirtualGateway(simulation, clock, node -> simulation.look(node, chance), (node, command) -> {});

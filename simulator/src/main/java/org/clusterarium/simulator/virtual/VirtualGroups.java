@@ -26,12 +26,12 @@ import org.clusterarium.simulator.sentinel.SentinelCores;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.ReplicationTwin;
 
-/** Masters with replicas, and the Sentinels that watch them. */
+/** Sets up a simulation of masters with replicas, and the Sentinels that watch them. */
 final class VirtualGroups implements VirtualSetup {
     private static final Pattern OWN_ID = Pattern.compile("(?m)^sentinel myid ([0-9a-f]{40})$");
 
     private final ServerGroups groups;
-    /** Addresses may change, ports do not. */
+    /** Sentinels are recognized by port, because addresses may change. */
     private final Set<Integer> sentinelPorts;
 
     private final Set<Integer> addedPorts = new HashSet<>();
@@ -102,7 +102,7 @@ final class VirtualGroups implements VirtualSetup {
         });
     }
 
-    /** Each Sentinel has the timeout once for each master. */
+    /** Sets {@code down-after-milliseconds} with one SENTINEL SET per master; other settings use CONFIG SET. */
     @Override
     public List<List<String>> orders(NodeAddress address, Happening.Configured setting) {
         if (!setting.name().equals(ReplicationTwin.DOWN_AFTER)) {

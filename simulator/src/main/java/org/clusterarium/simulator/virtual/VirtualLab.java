@@ -59,7 +59,7 @@ public final class VirtualLab implements Deployment, Lab {
      * What is simulated.
      *
      * @param name shown in the deployment picker
-     * @param origin the simulation from which this one turns off; empty for one with a beginning of its own
+     * @param origin the simulation from which this one is forked; empty if it is not a fork
      */
     public record Options(String name, Scenario scenario, Optional<Origin> origin) {
         public Options(String name, Scenario scenario) {
@@ -91,13 +91,13 @@ public final class VirtualLab implements Deployment, Lab {
         watch = new VirtualWatch(run, VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED), timeline, follower);
     }
 
-    /** Forms a lab whose time stands afterwards. */
+    /** Forms a lab with a manual clock. */
     public static VirtualLab form(Options options) {
         return form(options, LabClock.STANDING);
     }
 
     /**
-     * Forms a lab; returns when it is watched, healthy and written to, and as old as the past that it has in common with another.
+     * Forms a lab; returns when it is watched, healthy and written to. A fork has also caught up with its origin by then.
      *
      * @param clock does nothing before this returns
      * @throws IllegalStateException if its nodes do not find each other
@@ -117,10 +117,10 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /**
-     * Another future, from a run that has some of the past behind it. It can be shown at once, because the last picture of the common past is its first one.
-     * The clock must give no turn before {@link #catchUp}.
+     * Creates a fork from a run that has replayed part of the shared past. It can be shown at once, starting with the last shared snapshot. The clock must run no
+     * work before {@link #catchUp}.
      *
-     * @param run of the same scenario, not older than the past that both have in common; belongs to the lab from now on
+     * @param run of the same scenario, not beyond the fork point; belongs to the lab from now on
      */
     public static VirtualLab ahead(Options options, LabClock clock, VirtualRun run) {
         VirtualLab lab = new VirtualLab(options, clock, run);
@@ -140,18 +140,18 @@ public final class VirtualLab implements Deployment, Lab {
         }
     }
 
-    /** A name that can change, as with the language of the window. */
+    /** Sets a name that can change, for example with the language of the window. */
     public void callIt(Supplier<String> changing) {
         name = changing;
     }
 
-    /** What can be done on it from now on, and who measures its slots. */
+    /** Sets the operations and the slot gauge that the lab offers from now on. */
     public void offer(Operations work, Optional<SlotGauge> gauge) {
         operations = Optional.of(work);
         slotGauge = gauge;
     }
 
-    /** Who lets its time go by, for people who want to change how fast it does. */
+    /** Sets the clock with which users control the simulation's speed. */
     public void drivenBy(SimulationClock driver) {
         simulationClock = Optional.of(driver);
     }
@@ -181,7 +181,7 @@ public final class VirtualLab implements Deployment, Lab {
         return Optional.of(follower);
     }
 
-    /** With which its own clients log in; empty if its nodes began without one. */
+    /** The password with which the lab's own clients log in; empty if its nodes began without one. */
     public Optional<String> password() {
         return simulation.password();
     }
@@ -203,7 +203,7 @@ public final class VirtualLab implements Deployment, Lab {
         return OptionalLong.of(millis);
     }
 
-    /** All that decides what it did and does; between two events only. */
+    /** The scenario that reproduces this run. Call it only between two events. */
     public Scenario scenario() {
         return run.scenario();
     }
@@ -214,15 +214,15 @@ public final class VirtualLab implements Deployment, Lab {
         nowMicros = simulation.nowMicros();
     }
 
-    /** Lets time go by until so many microseconds after the beginning of the simulation, if it is not as old yet. */
+    /** Runs until this many microseconds after the beginning of the simulation. Does not go back if that time has passed. */
     public void runTo(long elapsedMicros) {
         runFor(Math.max(0, elapsedMicros - run.elapsedMicros()));
     }
 
     /**
-     * Lets virtual time go by until the lab is as wanted, which is asked after every event.
+     * Runs until the condition holds, which is tested after every event.
      *
-     * @return false if it was not within the virtual time
+     * @return false if it did not hold within the virtual time
      */
     public boolean runTowards(Predicate<VirtualLab> wanted, long limitMicros) {
         boolean happened = run.runUntil(() -> wanted.test(this), limitMicros);
@@ -231,7 +231,7 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /**
-     * Lets virtual time go by until a condition holds that must come.
+     * Runs until a condition holds that is required to occur.
      *
      * @throws IllegalStateException if it did not within the virtual time
      */
@@ -258,23 +258,23 @@ public final class VirtualLab implements Deployment, Lab {
         clock.betweenEvents(watch::ask);
     }
 
-    /** To send commands, which become part of the scenario; they are answered while time goes by. */
+    /** The gateway for commands that become part of the scenario. Replies arrive as virtual time advances. */
     public ClusterGateway gateway() {
         return run.operator();
     }
 
-    /** Does something when so much virtual time has gone by; between two events only. */
+    /** Schedules work after this much virtual time. Call it only between two events. */
     void after(long micros, Runnable work) {
         simulation.after(micros, work);
     }
 
-    /** The gateway for questions that change nothing: the simulation does what it would do without them. */
+    /** The gateway for read-only commands, which do not change the run. */
     public ClusterGateway onlooker() {
         return onlooker;
     }
 
     /**
-     * Looks for every write that was acknowledged; then {@link ProbeReport#lost()} is known.
+     * Checks that every acknowledged write still exists; then {@link ProbeReport#lost()} is known.
      *
      * @return completes while time goes by; fails if some slot could not be read
      */
@@ -301,7 +301,7 @@ public final class VirtualLab implements Deployment, Lab {
         return run.isOut();
     }
 
-    /** While it rests the probe writes nothing. */
+    /** Pauses or resumes the probe's writes. */
     public void restProbe(boolean rests) {
         clock.betweenEvents(() -> run.probe().rest(rests));
     }
@@ -351,7 +351,7 @@ public final class VirtualLab implements Deployment, Lab {
         return happen(new Happening.Injected(fault));
     }
 
-    /** Lets something come from outside, now. */
+    /** Applies an external event now. */
     public CompletionStage<Void> happen(Happening happening) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         clock.betweenEvents(() -> {
@@ -398,7 +398,7 @@ public final class VirtualLab implements Deployment, Lab {
         return happen(new Happening.Removed(node));
     }
 
-    /** No observer hears of a new node before it is in the list of {@link #nodes()}. */
+    /** Completes the start of a new node once it is listed in {@link #nodes()}, so that no observer learns of it earlier. */
     private void tellOf(NodeAddress added, CompletableFuture<NodeAddress> started) {
         if (nodes().stream().anyMatch(node -> node.address().equals(added))) {
             started.complete(added);

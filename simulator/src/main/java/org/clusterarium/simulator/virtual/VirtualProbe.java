@@ -25,14 +25,14 @@ import org.clusterarium.simulator.workload.ProbeOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probe workload in virtual time: the same keys, the same timeout and the same book of what became of the writes as the one of real labs. Where the slots
- * are it learns as clients do, by asking when writes fail, and from redirections.
+ * The probe workload in virtual time, with the same keys, timeout and ledger as in real labs. Like a client, it learns slot owners from redirects, and by asking
+ * when writes fail.
  */
 final class VirtualProbe {
     private static final int MAX_REDIRECTS = 3;
     private static final long REFRESH_MICROS = 100_000;
     private static final long TIMEOUT_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
-    /** All answers are there by then. */
+    /** All replies of a verification arrive within this time. */
     private static final long VERIFY_TAKES = 1_000_000;
     /** How many nodes of a large cluster are asked at a time, in turns. */
     private static final int ASKED_AT_ONCE = 12;
@@ -49,7 +49,7 @@ final class VirtualProbe {
     private long number;
     private long refreshedMicros;
     private int nextAsked;
-    /** Some slot was elsewhere, or some write was refused: who knows what else has moved. */
+    /** Whether the slot map needs a refresh, because a write was redirected or refused. */
     private boolean isOutdated;
 
     private boolean rests;
@@ -115,7 +115,7 @@ final class VirtualProbe {
         }
     }
 
-    /** Whether it writes nothing for now. */
+    /** Pauses or resumes writing. */
     void rest(boolean wanted) {
         rests = wanted;
     }
@@ -137,7 +137,7 @@ final class VirtualProbe {
         }
     }
 
-    /** Without Sentinels, only this knows the master. */
+    /** Asks a server whether it is the master. Without Sentinels, there is no other way to find the master. */
     private void askRole(NodeAddress server) {
         gateway.send(server, NodeCommand.of("ROLE")).thenAccept(reply -> {
             if (reply instanceof NodeReply.Array role
@@ -147,7 +147,7 @@ final class VirtualProbe {
         });
     }
 
-    /** Slots and the master that serves them, as an answer of CLUSTER SLOTS tells. */
+    /** A slot range and its master, from a reply to CLUSTER SLOTS. */
     private record Served(int first, int last, NodeAddress master) {}
 
     private void learnSlots(NodeReply reply) {
@@ -164,7 +164,7 @@ final class VirtualProbe {
         }
     }
 
-    /** First and last slot, then the master: its host and port. */
+    /** Parses one entry of CLUSTER SLOTS: first and last slot, then the master's host and port. */
     private static Optional<Served> served(NodeReply one) {
         if (one instanceof NodeReply.Array run
                 && run.items().size() > 2
@@ -179,7 +179,7 @@ final class VirtualProbe {
         return Optional.empty();
     }
 
-    /** As clients do; Sentinels that cannot be reached from outside do not answer. */
+    /** Asks a Sentinel for the masters' addresses, as clients do. Sentinels that cannot be reached from outside do not reply. */
     private void askSentinel(NodeAddress sentinel) {
         List<String> names = setup.masterNames();
         for (int i = 0; i < names.size(); i++) {
@@ -228,7 +228,7 @@ final class VirtualProbe {
         }
     }
 
-    /** What a client waits for longer than its timeout counts as refused, even if it succeeds later. */
+    /** Counts the pending writes sent before this time as refused, even if they succeed later: a client would have timed out. */
     private void giveUpBefore(long micros) {
         for (Write oldest = underWay.peek();
                 oldest != null && (oldest.isSettled || oldest.sentMicros < micros);
@@ -249,9 +249,9 @@ final class VirtualProbe {
     }
 
     /**
-     * Looks for the writes that were acknowledged; fails if some slot could not be read, for then nothing is known yet.
+     * Checks that the acknowledged writes still exist. Fails if a slot could not be read, because the result is then unknown.
      *
-     * @param reader changes nothing by its questions
+     * @param reader a gateway whose reads do not change the run
      * @param sinceMicros only slots that were written since are read
      */
     CompletableFuture<ProbeReport> verify(ClusterGateway reader, long sinceMicros) {
@@ -267,7 +267,7 @@ final class VirtualProbe {
                 reader.send(owner, NodeCommand.of("GET", ProbeKeys.key(slot))).thenAccept(reply -> {
                     if (isValue(reply)) {
                         unread.clear(asked);
-                        // a write that was on its way may have come after the question; it has told itself what it
+                        // a write in flight may have overtaken this read; its own reply already reported the value it
                         // replaced
                         if (acknowledgedMicros[asked] <= askedMicros) {
                             ledger.found(asked, number(reply));

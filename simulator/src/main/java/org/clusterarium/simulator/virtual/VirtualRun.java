@@ -40,8 +40,8 @@ import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 
 /**
- * A scenario as it is carried out: nodes, the client that writes to them, and everything that comes from outside, which is noted so that the same run can be had
- * again. It needs no observer, and an observer changes nothing.
+ * Executes a scenario: the nodes, the probe that writes to them, and the external events, which it records so that the run can be repeated. Observers are optional
+ * and change nothing.
  */
 public final class VirtualRun {
     private static final long SECOND = 1_000_000;
@@ -63,7 +63,7 @@ public final class VirtualRun {
     private CommandListener onRepeated = (node, command, reply) -> {};
     private boolean isRepeating;
 
-    /** Hears of a command as it leaves. */
+    /** Is notified of a command as it is sent. */
     interface CommandListener {
         void sent(NodeAddress node, NodeCommand command, CompletionStage<NodeReply> reply);
     }
@@ -88,7 +88,7 @@ public final class VirtualRun {
                 simulation, setup, VirtualGateway.outside(simulation, LabClock.STANDING, (node, command) -> {}));
     }
 
-    /** A run without disturbance: all calls come from one thread. */
+    /** Creates a run with a manual clock: all calls must come from one thread. */
     public static VirtualRun of(Scenario scenario) {
         return new VirtualRun(scenario);
     }
@@ -107,15 +107,15 @@ public final class VirtualRun {
         return recorder.hash();
     }
 
-    /** From now on its time goes by as this clock says. */
+    /** Sets the clock that schedules outside work from now on. */
     void drivenBy(LabClock driver) {
         clock = driver;
     }
 
     /**
-     * Lets something else happen later than was to happen, as long as all that has happened so far is the same.
+     * Replaces the future of this run with that of another scenario, if both have the same past.
      *
-     * @return false if it is not: then nothing changes
+     * @return false if the past differs; then nothing changes
      */
     public boolean continueAs(Scenario other) {
         List<Scenario.Moment> moments = other.moments();
@@ -187,7 +187,7 @@ public final class VirtualRun {
     }
 
     /**
-     * Looks for the writes that were acknowledged since a moment, in the slots that were written then.
+     * Checks that the writes acknowledged since a moment still exist, reading only the slots written since.
      *
      * @return completes a virtual second later; fails if some slot could not be read
      */
@@ -203,7 +203,7 @@ public final class VirtualRun {
                 .flatMap(setup::identify);
     }
 
-    /** Whose commands are part of the scenario. */
+    /** The gateway whose commands become part of the scenario. */
     VirtualGateway operator() {
         return operator;
     }
@@ -228,17 +228,17 @@ public final class VirtualRun {
         return processes;
     }
 
-    /** Told of every fault right before it acts. */
+    /** Sets the listener that is called right before each fault takes effect. */
     void setOnFault(Consumer<Fault> listener) {
         onFault = listener;
     }
 
-    /** Told right after something came from outside, whether it happens for the first time or is repeated; commands of clients are too many for that. */
+    /** Sets the listener that is called right after each external event, new or replayed. Client commands are excluded: there are too many. */
     void setOnChange(Runnable listener) {
         onChange = listener;
     }
 
-    /** Told of each command that the scenario sends. */
+    /** Sets the listener that is called for each command that the scenario replays. */
     void setOnRepeated(CommandListener listener) {
         onRepeated = listener;
     }
@@ -248,7 +248,7 @@ public final class VirtualRun {
         return simulation.nowMicros() - VirtualClock.START_MICROS;
     }
 
-    /** All that has happened and all that was to happen later: to carry it out gives this run. */
+    /** The scenario that reproduces this run: all past external events, and all that are still scheduled. */
     public Scenario scenario() {
         List<Scenario.Moment> all = new ArrayList<>(behind);
         all.addAll(ahead);
@@ -260,7 +260,7 @@ public final class VirtualRun {
     }
 
     /**
-     * Lets virtual time go by, with what the scenario has for it, until a condition holds.
+     * Advances virtual time and replays the scenario's events, until a condition holds.
      *
      * @return false if it did not within the time
      */
@@ -276,7 +276,7 @@ public final class VirtualRun {
         return simulation.runUntil(condition, end - simulation.nowMicros());
     }
 
-    /** What cannot happen as it did, because the past has been changed, is left out. */
+    /** Replays an event of the scenario. It is skipped if it no longer applies because the past was changed. */
     private void repeat(Scenario.Moment moment) {
         isRepeating = true;
         try {
@@ -291,10 +291,10 @@ public final class VirtualRun {
     }
 
     /**
-     * Does something now, and notes it.
+     * Applies an external event now, and records it in the scenario.
      *
      * @throws IllegalArgumentException for an unknown host or node
-     * @throws IllegalStateException if it does not apply, as killing what is dead
+     * @throws IllegalStateException if it does not apply, such as killing a dead process
      */
     public void happen(Happening happening) {
         carryOut(happening);
@@ -381,7 +381,7 @@ public final class VirtualRun {
         removed.add(node);
     }
 
-    /** The port behind those of the host's servers; on a host without one, the lowest of all servers. */
+    /** The next port after those of the host's servers; on a host without one, the lowest of all servers. */
     private int serverPort(SimulatedHost host) {
         int lowest = serverPorts(simulation.nodes()).min().orElse(LabOptions.DEFAULT.basePort());
         int port = serverPorts(host.nodes()).max().orElse(lowest - 1) + 1;

@@ -21,7 +21,7 @@ import org.clusterarium.simulator.scenario.SimulatedCluster;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 
-/** What the processes of a simulation are, and how they find each other. */
+/** Defines the processes of a simulation, and forms them into a deployment. */
 interface VirtualSetup {
     CoreFactory cores();
 
@@ -54,7 +54,7 @@ interface VirtualSetup {
         return true;
     }
 
-    /** Servers that were dead from the beginning and of which no other tells; in a cluster the others do. */
+    /** The servers that are dead from the beginning and that no other server reports. In a cluster, the other nodes report them. */
     default List<ClusterNode> dead() {
         return List.of();
     }
@@ -87,7 +87,7 @@ interface VirtualSetup {
         };
     }
 
-    /** Nodes of a cluster, which meet. */
+    /** Sets up the nodes of a new cluster. */
     static final class VirtualCluster implements VirtualSetup {
         private final LabOptions options;
         private final LabAddresses addresses;
@@ -134,7 +134,7 @@ interface VirtualSetup {
         }
     }
 
-    /** Those of a lab, which find each other as on real sockets. */
+    /** The servers and Sentinels of a new lab, which find each other as on real sockets. */
     record LabServers(LabOptions options, LabAddresses addresses, SentinelFiles files) implements ServerGroups {
         LabServers(LabOptions options) {
             this(options, LabAddresses.simulated(options));

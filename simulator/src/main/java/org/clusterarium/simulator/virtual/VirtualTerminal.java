@@ -48,7 +48,7 @@ public final class VirtualTerminal implements Terminal {
         }
     }
 
-    /** The connections of the lab are logged in already, so it compares the passwords itself. */
+    /** Runs {@code --cluster create}. It checks the password itself, because the lab's connections are already logged in. */
     private CompletionStage<String> create(TypedLine line) {
         if (lab.password().isPresent() && !lab.password().equals(line.password())) {
             throw new IllegalArgumentException("The servers have a password: add -a and that password");

@@ -21,7 +21,7 @@ import org.clusterarium.simulator.twin.Twin;
 
 /** The nodes of a copied cluster, which know each other from their files. */
 final class VirtualTwin implements VirtualSetup {
-    /** A cluster that was not whole when it was copied is not waited for longer: links are up by then. */
+    /** How long to wait for a copy of a cluster that had unserved slots. Its links are up by then. */
     private static final long CONNECTED_MICROS = 5_000_000;
 
     private final Twin twin;
@@ -38,7 +38,7 @@ final class VirtualTwin implements VirtualSetup {
                 twin.nodeTimeoutMillis(), Objects.requireNonNull(ServerVersion.of(twin.answerAs())), this::configure);
     }
 
-    /** What a Java node does not know, or not with such a value, stays as it is: a newer server may have it. */
+    /** Applies the copied cluster and min-replicas settings. Options or values that a Java node does not support, as from a newer server, are skipped. */
     private void configure(ConfigStore config) {
         twin.settings().forEach((name, value) -> {
             Directive<?> directive = ConfigStore.find(name);

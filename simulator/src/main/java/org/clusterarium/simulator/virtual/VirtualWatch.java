@@ -38,13 +38,13 @@ import org.clusterarium.simulator.engine.SimulationObserver;
 import org.clusterarium.simulator.fault.SimulatedProcess;
 import org.clusterarium.simulator.workload.Disturbances;
 
-/** Asks the nodes of a run again and again, as the observer of a real lab does, and writes what they say into a timeline. */
+/** Polls the nodes of a simulated run, as the observer of a real lab does, and appends snapshots and events to a timeline. */
 final class VirtualWatch {
-    /** A poll's answers are all there by then: the network takes less than a millisecond. */
+    /** Microseconds from a poll to its snapshot. All replies have arrived by then: the network takes less than a millisecond. */
     static final long POLL_TAKES = 20_000;
 
     private static final long POLL_EVERY = 200_000;
-    /** With so many nodes each poll costs as much as the simulation of the time between two. */
+    /** Larger labs are polled less often: a poll would cost as much as simulating the time between two polls. */
     private static final int MANY_NODES = 40;
 
     private static final long POLL_MANY_EVERY = 1_000_000;
@@ -80,7 +80,7 @@ final class VirtualWatch {
                 timeline);
     }
 
-    /** From now on; what was before is not told. */
+    /** Starts recording and polling. Earlier events are not recorded. */
     void start() {
         tap.record();
         simulation.observe(sentinels);
@@ -91,14 +91,14 @@ final class VirtualWatch {
         poll();
     }
 
-    /** Takes the newest snapshot from what the timeline has of that moment. */
+    /** Restores the latest snapshot from the timeline as of the given time. */
     void recall(long micros) {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
         nodes = describeAll(false);
     }
 
-    /** How long after the start a new lab is shown. A second of many nodes takes so long that they are shown with the first poll. */
+    /** Delay before a new lab is shown. Large labs are shown after the first poll, because simulating a second of them is slow. */
     long readyMicros() {
         return simulation.nodes().size() > MANY_NODES ? POLL_TAKES : POLL_MANY_EVERY;
     }
@@ -128,7 +128,7 @@ final class VirtualWatch {
         simulation.after(simulation.nodes().size() > MANY_NODES ? POLL_MANY_EVERY : POLL_EVERY, this::poll);
     }
 
-    /** Asks all nodes now; what they say is published a moment later. */
+    /** Polls all nodes now; the snapshot is published a moment later. */
     void ask() {
         sentinels.ask();
         for (SimulatedNode node : simulation.nodes()) {
@@ -172,7 +172,7 @@ final class VirtualWatch {
                 .toList();
     }
 
-    /** Nothing for one that has not made its id yet. */
+    /** Describes a process as a lab node; empty if it has not generated its id yet. */
     private static Stream<LabNode> describe(SimulatedProcess process) {
         return Stream.ofNullable(process.id())
                 .map(id -> new LabNode(id, process.address(), process.host(), process.state(), process.sinceMicros()));
@@ -201,7 +201,7 @@ final class VirtualWatch {
                 run.probe().report());
     }
 
-    /** Simulated nodes are where they say, and answer what their own core makes of a question. */
+    /** Reader context for simulated nodes: addresses need no translation, and unreadable replies are only logged. */
     private static final class Context implements NodeReader.Context {
         @Override
         public NodeAddress announced(NodeAddress reachable) {
@@ -223,7 +223,7 @@ final class VirtualWatch {
         }
     }
 
-    /** What the Sentinels of a virtual lab think, and what they publish. */
+    /** Polls the Sentinels of a virtual lab and records the events that they publish. */
     static final class VirtualSentinels implements SimulationObserver {
         /** Everything that a Sentinel publishes is in its log as well. */
         private static final Pattern EVENT = Pattern.compile("([+-][a-z-]+)(?: (.*))?");
@@ -234,7 +234,7 @@ final class VirtualWatch {
         private final RecordedTimeline timeline;
         private final Map<SimulatedNode, SentinelReport> latest = new HashMap<>();
 
-        /** @param timeline gets what they publish */
+        /** @param timeline receives the events that the Sentinels publish */
         VirtualSentinels(
                 Supplier<List<SimulatedNode>> nodes,
                 SentinelReader reader,
@@ -246,7 +246,7 @@ final class VirtualWatch {
             this.timeline = timeline;
         }
 
-        /** Asks those that run; their answers come while time goes by. */
+        /** Polls the running Sentinels; the replies arrive as simulated time advances. */
         void ask() {
             for (SimulatedNode node : nodes.get()) {
                 if (node.state() == ProcessState.RUNNING) {
@@ -256,7 +256,7 @@ final class VirtualWatch {
             }
         }
 
-        /** What they answered last. */
+        /** The latest report of each Sentinel. */
         SentinelReports reports() {
             List<SentinelReport> reports = new ArrayList<>();
             for (SimulatedNode node : nodes.get()) {

@@ -8,14 +8,14 @@ import org.clusterarium.model.trace.TraceEvent;
 public final class Disturbances {
     private long seenMicros;
 
-    /** Whether there was one since the last call. An earlier count of lost writes is then out of date. */
+    /** Whether a fault or failover occurred since the last call. An earlier count of lost writes is then out of date. */
     public boolean areNew(Timeline timeline) {
         OptionalLong last = last(timeline, seenMicros + 1);
         seenMicros = last.orElse(seenMicros);
         return last.isPresent();
     }
 
-    /** The time of the last one, in microseconds of the lab's clock. */
+    /** The time of the last fault or failover, in microseconds of the lab's clock. */
     static OptionalLong last(Timeline timeline, long sinceMicros) {
         return timeline.events(sinceMicros, Long.MAX_VALUE).stream()
                 .filter(event -> event instanceof TraceEvent.FaultInjected

@@ -13,8 +13,8 @@ import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speaks to the node that serves a slot, as clients of a cluster do (cluster specification, "Redirection and resharding"): MOVED is remembered, ASK
- * sends one command elsewhere.
+ * The probe's cluster client: sends each command to the owner of its slot. MOVED updates the routes, ASK redirects one command (cluster specification, "Redirection
+ * and resharding").
  */
 final class ProbeClient implements AutoCloseable {
     private static final int MAX_REDIRECTS = 3;
@@ -27,11 +27,11 @@ final class ProbeClient implements AutoCloseable {
     /** One command to the node that serves a slot. */
     interface Question extends Function<RedisAsyncCommands<String, String>, CompletionStage<String>> {}
 
-    /** Hears what became of a question. */
+    /** Receives the reply to a command, or its failure. */
     interface Listener {
         /**
-         * @param node {@code host:port} that was asked last
-         * @param value null if there is none, or if the question failed
+         * @param node {@code host:port} that the command was last sent to
+         * @param value null for a nil reply, or if the command failed
          */
         void answered(String node, @Nullable String value, @Nullable Throwable failure);
     }
@@ -47,28 +47,28 @@ final class ProbeClient implements AutoCloseable {
         this.connections = new ProbeConnections(options);
     }
 
-    /** The node ({@code host:port}) that questions for the slot go to first, null while no node is known to serve it. */
+    /** The node ({@code host:port}) that commands for the slot are routed to; null while the owner is unknown. */
     @Nullable
     String owner(int slot) {
         return routes.owner(slot);
     }
 
-    /** All slots whose questions go to the node first. */
+    /** All slots that are routed to the node. */
     SlotSet slotsOf(String node) {
         return routes.slotsOf(node);
     }
 
-    /** Whether more slots may be elsewhere than is known. */
+    /** Whether the routes may be stale after a redirect or a failed command. */
     boolean isOutdated() {
         return routes.isOutdated();
     }
 
-    /** Asks who serves which slot. */
+    /** Starts refreshing the slot routes. */
     void learn() {
         lookup.ask(routes, connections);
     }
 
-    /** Fails at once while no node is known to serve the slot, or that node is not connected. */
+    /** Sends a command to the slot's owner. Fails at once if the owner is unknown or not connected. */
     void ask(int slot, Question question, Listener listener) {
         String node = owner(slot);
         if (node == null) {

@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProbeConnections implements AutoCloseable {
     private static final Duration RECONNECT = Duration.ofMillis(100);
-    /** A host that comes back is found soon. */
+    /** Short, so that the probe reconnects quickly to a host that comes back. */
     private static final Duration CONNECT = Duration.ofMillis(300);
 
     private final ClientResources resources;
     private final RedisClient client;
     private final Map<String, CompletableFuture<StatefulRedisConnection<String, String>>> connections =
             new ConcurrentHashMap<>();
-    /** ASKING is meant for the next command of its connection, so nothing may come between. */
+    /** Separate connections for ASK redirects: ASKING applies only to the next command, so nothing may come between. */
     private final Map<String, CompletableFuture<StatefulRedisConnection<String, String>>> askingConnections =
             new ConcurrentHashMap<>();
 
@@ -87,7 +87,7 @@ final class ProbeConnections implements AutoCloseable {
         return connection != null && connection.isOpen() ? connection.async() : null;
     }
 
-    /** Asks a Sentinel where a master is; what cannot be had is not told. */
+    /** Asks a Sentinel for a master's address. The callback is not called while there is no connection, or if the request fails. */
     void askSentinel(String sentinel, String master, Consumer<SocketAddress> told) {
         if (closed) {
             return;
@@ -102,7 +102,7 @@ final class ProbeConnections implements AutoCloseable {
         }
     }
 
-    /** Waits for the first connection to a node; fails at once while one that was there is lost. */
+    /** Sends a command. Waits for the first connection to the node, but fails at once while an established connection is lost. */
     CompletionStage<String> send(String node, ProbeClient.Question question) {
         RedisAsyncCommands<String, String> commands = to(node);
         if (commands != null) {
@@ -114,7 +114,7 @@ final class ProbeConnections implements AutoCloseable {
                 : first.thenCompose(connection -> question.apply(connection.async()));
     }
 
-    /** Asks a node for a slot that it only imports. */
+    /** Sends ASKING and then the command, for a slot that the node is importing. */
     CompletionStage<String> sendAsking(String node, ProbeClient.Question question) {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("No more questions"));
@@ -144,9 +144,7 @@ final class ProbeConnections implements AutoCloseable {
         return server.build();
     }
 
-    /**
-     * Lettuce asks for the way before each connection, also when it connects again by itself. If that failed, it would take the way of before: so there must always be one.
-     */
+    /** Resolves forbidden servers to an unreachable address. It must not throw: on a reconnect Lettuce would then reuse the previous address. */
     private static final class RouteResolver extends SocketAddressResolver {
         private static final SocketAddress NOWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 

@@ -21,7 +21,7 @@ public final class ProbeKeys {
         return (int) (number * STRIDE & HashSlot.COUNT - 1);
     }
 
-    /** Outside a cluster every master gets an equal share of the slots, so that there is one way to write everywhere. */
+    /** The slots assigned to one master outside a cluster. Each master gets an equal share, so the probe writes the same way in every deployment. */
     public static SlotRange share(int master, int masters) {
         return new SlotRange(master * HashSlot.COUNT / masters, (master + 1) * HashSlot.COUNT / masters - 1);
     }

@@ -17,12 +17,11 @@ import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the probe's writes. Every write of a slot carries a larger number than the one before and returns the number it
- * replaced; a returned number below one that was acknowledged shows that acknowledged writes were lost.
+ * Tracks the probe's acknowledged, refused and lost writes, and the outages. Every write of a slot carries a larger number than the one before and returns the
+ * number it replaced; a returned number below one that was acknowledged shows that acknowledged writes were lost.
  *
- * <p>Outages are taken per node: when a write to a node fails, all slots that were routed to it are out since that node's last
- * acknowledgement, until any of them is acknowledged again. That is as exact as the rate of writes per node, while a single slot has its
- * turn only every few seconds.
+ * <p>Outages are measured per node: when a write to a node fails, all slots that were routed to it are out since that node's last acknowledgement, until any of them
+ * is acknowledged again. That is as exact as the rate of writes per node, while a single slot has its turn only every few seconds.
  */
 public final class ProbeLedger {
     /** Acknowledged numbers remembered per slot: an asynchronous fail-over takes back the last one, seldom two. */
@@ -50,7 +49,7 @@ public final class ProbeLedger {
     private final long[] recent = new long[HashSlot.COUNT * REMEMBERED];
     private final @Nullable OpenOutage[] open = new @Nullable OpenOutage[HashSlot.COUNT];
     private final long[] endedMicros = new long[HashSlot.COUNT];
-    /** The node that has taken writes for each slot most recently. */
+    /** The node that most recently accepted writes, per slot. */
     private final @Nullable String[] takers = new @Nullable String[HashSlot.COUNT];
 
     private final List<OpenOutage> outages = new ArrayList<>();
@@ -103,11 +102,11 @@ public final class ProbeLedger {
     }
 
     /**
-     * A write was refused, failed or timed out. Nothing is noted while neither the slot nor the node has ever taken one: the probe is still
-     * connecting then, and nothing is out. A write that was sent before the last outage of its slot was over begins no other one.
+     * Records a write that was refused, failed or timed out. Ignored while neither the slot nor the node has ever acknowledged one: the probe is still connecting. A
+     * write sent before its slot's last outage ended starts no new outage.
      *
-     * @param sentMicros when it left
-     * @param routed slots that are written at the same node at this time; asked only when an outage begins
+     * @param sentMicros when the write was sent
+     * @param routed the slots now routed to the same node; evaluated only when an outage begins
      */
     public synchronized void refused(
             int slot, String node, long sentMicros, Supplier<SlotSet> routed, long timeMicros) {
@@ -160,7 +159,7 @@ public final class ProbeLedger {
                 .orElse(0);
     }
 
-    /** As {@link #found}, unless a write was acknowledged since the question: that write has told what it replaced. */
+    /** Like {@link #found}, but ignored if a write was acknowledged since the read was sent: that write already returned the old value. */
     synchronized void foundAfter(int slot, long newestWhenAsked, long number) {
         if (newest(slot) == newestWhenAsked) {
             found(slot, number);
@@ -211,7 +210,7 @@ public final class ProbeLedger {
                 .toList();
     }
 
-    /** Whether some slots take no writes at present. */
+    /** Whether some slots refuse writes at present. */
     public synchronized boolean isOut() {
         return outages.stream().anyMatch(outage -> outage.toMicros.isEmpty());
     }
@@ -226,7 +225,7 @@ public final class ProbeLedger {
         recent[first] = number;
     }
 
-    /** Acknowledged numbers above the one found are gone; returns how many. */
+    /** Drops the slot's acknowledged numbers above the one found, which are lost; returns how many. */
     private long forgetAbove(int slot, long found) {
         int first = slot * REMEMBERED;
         int gone = 0;

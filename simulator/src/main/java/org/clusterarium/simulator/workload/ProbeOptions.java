@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param writesPerSecond 1 … 100,000
  * @param commandTimeoutMillis after which a write counts as refused, 10 … 60,000
  * @param mayWriteTo asked before each connection to a server
- * @param password with which it logs in to servers
+ * @param password used to log in to the servers
  */
 public record ProbeOptions(
         int writesPerSecond, long commandTimeoutMillis, Predicate<NodeAddress> mayWriteTo, Optional<String> password) {

@@ -21,7 +21,7 @@ final class ProbeRoutes {
         known.addAll(seeds);
     }
 
-    /** Null before the first answer of CLUSTER SLOTS, or for a slot without owner. */
+    /** The node that the slot is routed to; null before the first CLUSTER SLOTS reply, or if the slot has no owner. */
     synchronized @Nullable String owner(int slot) {
         return owners[slot];
     }
@@ -37,19 +37,19 @@ final class ProbeRoutes {
         return SlotSet.ofBits(slots);
     }
 
-    /** Where one slot has moved others may have too: a client that only remembers this one takes the rest for lost when their former node dies. */
+    /** Applies a MOVED redirect and marks the routes as stale. Other slots may have moved too, and would seem down when their former owner dies. */
     synchronized void moved(int slot, String node) {
         isOutdated = true;
         owners[slot] = node;
         known.add(node);
     }
 
-    /** Who serves which slot may no longer be right: a question came to nothing. */
+    /** Marks the routes as stale after a failed command. */
     synchronized void doubt() {
         isOutdated = true;
     }
 
-    /** Whether some slot was elsewhere, or some question came to nothing, since the last answer was taken over. */
+    /** Whether a MOVED redirect or a failed command has occurred since the last refresh. */
     synchronized boolean isOutdated() {
         return isOutdated;
     }
@@ -66,7 +66,7 @@ final class ProbeRoutes {
         return List.copyOf(known);
     }
 
-    /** Takes over an answer of CLUSTER SLOTS: start, end, master (ip, port, …), replicas. Other shapes are ignored. */
+    /** Applies a CLUSTER SLOTS reply: start, end, master (ip, port, …), replicas. Other shapes are ignored. */
     synchronized void learn(List<Object> slots) {
         isOutdated = false;
         Set<String> seen = new TreeSet<>();

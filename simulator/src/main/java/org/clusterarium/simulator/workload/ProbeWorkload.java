@@ -18,15 +18,14 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbered writes over all slots of a cluster, at a constant rate: it measures how long which slots take no writes, and which
- * acknowledged writes are gone afterwards. It follows redirections as any client of a cluster; a node that does not answer delays only the
- * writes to its own slots, and a write whose fate is unknown counts as refused.
+ * Sends numbered writes to all slots at a constant rate, to measure write outages and lost acknowledged writes. It follows redirects like any cluster client. A node
+ * that does not answer delays only the writes to its own slots, and a write whose outcome is unknown counts as refused.
  *
  * <p>It overwrites one key per slot, named <code>probe:{…}</code>: for labs.
  */
 public final class ProbeWorkload implements AutoCloseable {
     private static final long BEAT_MICROS = 5_000;
-    /** While all writes are taken they go out some at a time, for which the machine wakes up less often. */
+    /** While there is no outage, writes are sent in batches at this interval, so that the CPU wakes up less often. */
     private static final long CALM_BEAT_MICROS = 25_000;
 
     private static final long RESTING_BEAT_MICROS = 250_000;
@@ -34,7 +33,7 @@ public final class ProbeWorkload implements AutoCloseable {
     private static final int MIN_BEATS_PER_SECOND = 20;
     private static final int MIN_RESTING_BEATS_PER_SECOND = 2;
     private static final long REFRESH_MICROS = 100_000;
-    /** A timeout that is noticed so much later was our own: the answer may have been there, but this process stood still. */
+    /** A timeout noticed this much too late is blamed on a pause of this process: the reply may have arrived in time. */
     private static final long STOOD_STILL_MICROS = 100_000;
 
     private static final int MAX_IN_FLIGHT = 4_096;
@@ -48,13 +47,13 @@ public final class ProbeWorkload implements AutoCloseable {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CompletableFuture<Void> firstWrite = new CompletableFuture<>();
 
-    /** Numbers go on from the clock, so that a second probe on the same cluster writes larger ones than the first. */
+    /** Write numbers start at the clock's value, so that a second probe on the same cluster writes larger ones than the first. */
     private final long firstNumber;
 
     private long startedNanos;
     private long sent;
     private long refreshedMicros;
-    /** A server of a young cluster may have named only some masters. */
+    /** A write was skipped because its slot had no known owner. A node of a new cluster may list only some masters. */
     private boolean hasMissedSlots;
 
     private volatile boolean resting;
@@ -72,7 +71,7 @@ public final class ProbeWorkload implements AutoCloseable {
                     thread.setDaemon(true);
                     return thread;
                 },
-                // a rest may end after the workload was closed
+                // idle mode may end after the workload was closed
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
@@ -87,9 +86,9 @@ public final class ProbeWorkload implements AutoCloseable {
     }
 
     /**
-     * Starts writing to masters that Sentinels name; returns at once. Of several masters each gets the keys of an equal share of the slots.
+     * Starts writing to masters that are discovered through Sentinels; returns at once. Each master gets the keys of an equal share of the slots.
      *
-     * @param names of the masters
+     * @param names the names of the masters
      */
     public static ProbeWorkload start(
             List<NodeAddress> sentinels, List<String> names, ProbeOptions options, LongSupplier nowMicros) {
@@ -102,14 +101,14 @@ public final class ProbeWorkload implements AutoCloseable {
         return this;
     }
 
-    /** Done when a write was acknowledged: only from then on is it known how long writes are down. */
+    /** Completes with the first acknowledged write. Outages can be measured only from then on. */
     public CompletionStage<Void> firstWrite() {
         return firstWrite;
     }
 
     /**
-     * Writes as much from now on, but more at a time, for which the machine wakes up less often; or as usual, and at once. End the rest before something
-     * breaks or as soon as it has, and outages are as long as ever. Any thread.
+     * Turns idle mode on or off: the same write rate in larger batches, so the CPU wakes up less often. Turn it off before a fault or right after it, so that
+     * outages are measured as usual. Any thread.
      */
     public void rest(boolean isResting) {
         boolean wasResting = resting;
@@ -130,7 +129,7 @@ public final class ProbeWorkload implements AutoCloseable {
         ledger.forgetCheck();
     }
 
-    /** What was seen so far. Cheap; from any thread. */
+    /** The results so far. Cheap; from any thread. */
     public ProbeReport report() {
         return ledger.report();
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
-/** Finds out who is to be written to, as clients of a deployment do. */
+/** Discovers which node to write to for each slot, as a cluster or Sentinel client does. */
 @FunctionalInterface
 interface SlotLookup {
     /** Asks the known nodes; answers go to the routes. Never blocks. */
     void ask(ProbeRoutes routes, ProbeConnections connections);
 
-    /** Every node of a cluster tells who serves which slot. */
+    /** A lookup that sends CLUSTER SLOTS to every known node. */
     static SlotLookup inCluster() {
         return (routes, connections) -> {
             for (String node : routes.known()) {
@@ -25,9 +25,9 @@ interface SlotLookup {
     }
 
     /**
-     * Sentinels tell where each master is. Of several masters each gets an equal share of the slots.
+     * A lookup that asks the Sentinels for each master's address. Each master gets an equal share of the slots.
      *
-     * @param names of the masters
+     * @param names the names of the masters
      */
     static SlotLookup throughSentinels(List<NodeAddress> sentinels, List<String> names) {
         return (routes, connections) -> {

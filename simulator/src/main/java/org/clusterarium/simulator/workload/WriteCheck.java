@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.trace.Timeline;
 
-/** Decides when acknowledged writes are looked for: once at the start and after each fault or failover, when the cluster has been settled for a moment. */
+/** Decides when to check for lost writes: once at the start and after each fault or failover, when the cluster has been settled for a moment. */
 public final class WriteCheck {
     private static final long CALM_MICROS = 500_000;
 
@@ -27,7 +27,7 @@ public final class WriteCheck {
         long now = snapshot.timeMicros();
         settledSinceMicros = Completeness.isSettled(snapshot) ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = Disturbances.last(timeline, checkedMicros);
-        // what a fault does is seen a little later
+        // the effects of a fault show up a little later
         long calmSinceMicros = Math.max(settledSinceMicros, fault.orElse(0));
         boolean calm = settledSinceMicros != Long.MAX_VALUE && now - calmSinceMicros >= CALM_MICROS;
         if (calm && (isUnknown(snapshot.probe()) || fault.isPresent()) && running.compareAndSet(false, true)) {
@@ -35,7 +35,7 @@ public final class WriteCheck {
             checkedMicros = now;
             verify.get().whenComplete((report, failure) -> {
                 if (failure != null) {
-                    // a connection was lost on the way, as is usual after a fault: it is looked again
+                    // a connection was lost during the check, as is usual after a fault: retry
                     checkedMicros = before;
                 }
                 running.set(false);
@@ -43,7 +43,7 @@ public final class WriteCheck {
         }
     }
 
-    /** So it is at the start, and after a busy machine has interrupted the writes without any fault. */
+    /** Whether the number of lost writes is unknown. This happens at the start, and after a busy machine has interrupted the writes without any fault. */
     private static boolean isUnknown(ProbeReport probe) {
         return probe.lost().isEmpty()
                 && (probe.acknowledged() > 0 || !probe.outages().isEmpty());

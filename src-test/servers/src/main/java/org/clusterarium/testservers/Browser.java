@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A real browser without a display and without a network. It opens a page, does what a script says, and gives its result. */
+/** A real headless browser without network access. It opens a page, runs a script and returns the script's result. */
 public enum Browser {
     CHROMIUM("chromium") {
         @Override
@@ -42,7 +42,7 @@ public enum Browser {
         }
     };
 
-    /** Before all others: what the page complains about is a failure. */
+    /** Runs before all other scripts and collects the page's errors and warnings, which fail the test. */
     private static final String WATCH = """
             <script>
             const complaints = [];
@@ -86,7 +86,7 @@ public enum Browser {
 
     abstract List<String> command(String program, Path profile, Path page);
 
-    /** The program on the path; without it the test is skipped, or fails in CI. */
+    /** Finds a program on the PATH; without it the test is skipped, or fails in CI. */
     public static String needed(String program) {
         Optional<Path> found = TestServer.find(program);
         Needed.that(found.isPresent(), program + " is not installed: apt-get install " + program);

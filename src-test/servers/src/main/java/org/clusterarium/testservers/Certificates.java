@@ -47,7 +47,7 @@ public final class Certificates {
         return folder.resolve(name + ".crt").toString();
     }
 
-    /** Its private key, PKCS#8. */
+    /** The path of the private key for a name, in PKCS#8 format. */
     public String key(String name) {
         return folder.resolve(name + ".key").toString();
     }

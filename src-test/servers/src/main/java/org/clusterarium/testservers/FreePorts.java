@@ -5,9 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Ports on which no server listens, below the range from which systems choose for outgoing connections. The processes that run tests beside each other
- * have a part each, and hand every port out once before any comes again: one whose server was killed waits for it. {@code -Dtest.port=} begins
- * elsewhere, for two runs at the same time.
+ * Hands out free ports below the ephemeral range. Each parallel test process has its own part of the range. A port is reused only after all others, so a killed
+ * server can restart on it. {@code -Dtest.port=} moves the range, for two runs at the same time.
  */
 public final class FreePorts {
     private static final int BUS_PORT_OFFSET = 10_000;
@@ -20,7 +19,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /** The first of so many neighbouring ports which are free together with their bus ports. */
+    /** The first of {@code count} consecutive ports that are free, together with their cluster bus ports. */
     public static synchronized int next(int count) {
         for (int attempt = 0; attempt < PART; attempt++) {
             int offset = handedOut + count <= PART ? handedOut : 0;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.condition.OS;
 
-/** What a test needs of the machine. Where it is missing the test is skipped with a clear message, except in CI on Linux, where it fails. */
+/** Checks a test's requirements on the machine. If one is missing the test is skipped with a clear message, except in CI on Linux, where it fails. */
 public final class Needed {
     private Needed() {}
 

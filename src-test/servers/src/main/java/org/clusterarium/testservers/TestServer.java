@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * A server of other people that tests run against. redis 7.0 is the one that is installed on the machine; {@code .ci/servers} unpacks the others
- * into the folder {@code CLUSTERARIUM_SERVERS}, by default {@code ~/.cache/clusterarium/servers}.
+ * A real Redis or Valkey server that tests run against. Redis 7.0 is the one that is installed on the machine; {@code .ci/servers} unpacks the others into the
+ * folder {@code CLUSTERARIUM_SERVERS}, by default {@code ~/.cache/clusterarium/servers}.
  */
 public enum TestServer {
     REDIS_7(""),
@@ -25,12 +25,12 @@ public enum TestServer {
         this.folder = folder;
     }
 
-    /** The command that starts it, for a configuration file or options after it; skips the test where it is missing. */
+    /** The server executable, to be followed by a configuration file or options; skips the test if it is missing. */
     public String server() {
         return program("redis-server");
     }
 
-    /** Its own command-line client, or the test is skipped. */
+    /** The command-line client of this server version; skips the test if it is missing. */
     public String cli() {
         return program("redis-cli");
     }

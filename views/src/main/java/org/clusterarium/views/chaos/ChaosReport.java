@@ -9,8 +9,8 @@ import java.util.List;
  * @param story empty before any fault
  * @param later the rest of the story, while the past is shown
  * @param next what the story waits for in the present; empty if nothing
- * @param outages stopwatches of slots that took no writes since the fault, the longest first
- * @param cause a sentence about why writes stopped where no story tells it; empty if none is needed
+ * @param outages stopwatches of slots that refused writes since the fault, the longest first
+ * @param cause a sentence about why writes stopped if no story explains it; empty if none is needed
  */
 public record ChaosReport(
         long startMicros,

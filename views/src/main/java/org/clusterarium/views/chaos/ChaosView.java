@@ -76,7 +76,7 @@ public final class ChaosView extends VBox {
         head = new HBox(title, gap, healBox);
         head.getStyleClass().add("chaos-head");
 
-        // what comes and goes is below the buttons: they stay where they are
+        // parts that appear and disappear go below the buttons, so that the buttons do not move
         getChildren().setAll(head, cards, weather, groups, lasting, obstacleLine, fork);
         // where there is too little room, the panel is scrolled instead of cut off
         setMinHeight(USE_PREF_SIZE);
@@ -87,7 +87,7 @@ public final class ChaosView extends VBox {
                 viewModel.weather().subscribe(weather::show));
     }
 
-    /** What makes another future of a simulation from the moment shown on: faults are possible there. */
+    /** Sets the action that forks a simulation at the moment shown, so that faults can be injected there. */
     public void setOnFork(Runnable action) {
         fork.setOnAction(event -> action.run());
     }
@@ -142,7 +142,7 @@ public final class ChaosView extends VBox {
         return messages.get("obstacle." + obstacle.name().toLowerCase(Locale.ROOT));
     }
 
-    /** What is wrong with hosts until it is repaired, each with its remedy. It stands below their switches, which stay in their places so. */
+    /** Lists the hosts' active faults, each with a Heal button. It sits below the host switches so that they do not move. */
     private static final class LastingView extends VBox {
         private final LabControl lab;
         private final Messages messages;
@@ -155,7 +155,7 @@ public final class ChaosView extends VBox {
             setId("lasting-faults");
         }
 
-        /** @param isPossible whether anything can be mended now */
+        /** @param isPossible whether faults can be healed now */
         void show(List<HostControl> hosts, boolean isPossible) {
             getChildren()
                     .setAll(hosts.stream()
@@ -186,14 +186,14 @@ public final class ChaosView extends VBox {
         }
     }
 
-    /** What the network between the hosts is like: some that are met in practice, and whichever it has. */
+    /** A drop-down for latency and packet loss between the hosts: realistic presets, plus the current setting. */
     static final class WeatherChoice extends HBox {
         private static final Map<Fault.Weather, String> KNOWN = known();
 
         private final ComboBox<Fault.Weather> choice = new ComboBox<>();
         private boolean isShowing;
 
-        /** @param onChoice gets what a person has chosen */
+        /** @param onChoice receives the user's choice */
         WeatherChoice(Messages messages, java.util.function.Consumer<Fault.Weather> onChoice) {
             Quantities quantities = new Quantities(messages.locale());
             choice.setId("weather");

@@ -23,7 +23,7 @@ public final class ChaosViewModel {
     /** Granularity of the stopwatches. */
     private static final long TICK_MICROS = 100_000;
 
-    /** While time runs for more nodes, a report takes longer than a frame, so there are fewer reports. */
+    /** Above this number of nodes a report takes longer than a frame, so it is updated less often during playback. */
     private static final int MANY_NODES = 100;
 
     private static final long COARSE_TICK_MICROS = 500_000;
@@ -66,7 +66,7 @@ public final class ChaosViewModel {
         return obstacle.getReadOnlyProperty();
     }
 
-    /** What the network between the hosts is like. */
+    /** The latency and packet loss between the hosts. */
     public ReadOnlyObjectProperty<Fault.Weather> weather() {
         return weather.getReadOnlyProperty();
     }
@@ -85,7 +85,7 @@ public final class ChaosViewModel {
         return lab;
     }
 
-    /** Whether anything is killed or paused, or wrong with network, disks or clocks, or a first master is a replica now. */
+    /** Whether there is anything to heal: a killed or paused process, a network, disk or clock fault, or an original master that is now a replica. */
     public boolean canHeal() {
         return isDisplaced.get()
                 || !weather.get().equals(Fault.Weather.QUIET)
@@ -141,7 +141,7 @@ public final class ChaosViewModel {
         }
     }
 
-    /** Whether the report may be another one because time has gone by since the last one. */
+    /** Whether the time elapsed since the last report may have changed it. */
     private boolean tellsTime(long now) {
         return !report.get().story().isEmpty()
                 || moment.snapshot().get().timeMicros() > reportedMicros
@@ -178,7 +178,7 @@ public final class ChaosViewModel {
                 isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
     }
 
-    /** The past has the rest of its story instead. In a large cluster the headline says it, and once is costly enough. */
+    /** What the story waits for. Empty for the past, which shows the rest of its story, and for large clusters, where only the headline computes it. */
     private String next(long now) {
         return moment.timeline()
                 .filter(any ->
@@ -205,7 +205,7 @@ public final class ChaosViewModel {
                 .toList();
     }
 
-    /** In virtual time no computer is too busy. */
+    /** Whether this is an embedded lab with all nodes running. Simulations are excluded: a busy computer cannot cause outages in virtual time. */
     private boolean isHealthyLab(DeploymentSnapshot snapshot) {
         return moment.deployment()
                         .get()

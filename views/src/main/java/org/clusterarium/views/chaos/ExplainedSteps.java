@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.trace.Timeline;
 
-/** The times of the steps that <i>Explain steps</i> rests at. It tells the stories again only when there is a new event or snapshot. For one thread. */
+/** The times of the steps at which <i>Explain steps</i> pauses. They are recomputed only after a new event or snapshot. Not thread-safe. */
 public final class ExplainedSteps {
     /** Each language explains the same steps. */
     private final Narrator narrator = new Narrator(Locale.ENGLISH);
@@ -12,7 +12,7 @@ public final class ExplainedSteps {
     private List<Object> read = List.of();
     private List<Long> times = List.of();
 
-    /** Microseconds of the deployment's clock, from a moment on, in order. */
+    /** The step times from a moment on, in order, in microseconds of the deployment's clock. */
     public List<Long> since(Timeline timeline, long micros) {
         List<Object> state = List.of(
                 timeline,

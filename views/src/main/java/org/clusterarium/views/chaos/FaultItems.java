@@ -26,7 +26,7 @@ public final class FaultItems {
         messages = Messages.of(FaultItems.class, "Chaos", language);
     }
 
-    /** The more common ones come first. None for a host of others. */
+    /** The fault menu items of a host, the more common ones first. Empty for a host outside a lab. */
     public List<MenuItem> ofHost(String name) {
         List<MenuItem> items = new ArrayList<>();
         for (HostControl host : HostControl.of(moment.snapshot().get(), HostControl.faults(moment))) {
@@ -40,7 +40,7 @@ public final class FaultItems {
         return items;
     }
 
-    /** None for a node of others. */
+    /** The fault menu items of a node. Empty for a node outside a lab. */
     public List<MenuItem> ofNode(NodeId node) {
         NodeStatus status = moment.snapshot().get().nodes().get(node);
         List<Fault> faults = switch (status == null ? ProcessState.UNKNOWN : status.process()) {

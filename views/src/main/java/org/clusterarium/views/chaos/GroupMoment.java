@@ -18,7 +18,7 @@ import org.clusterarium.views.sentinel.OutlookWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** The sentence about servers outside a cluster: what their Sentinels said last, and whether they can replace the master. */
+/** Describes the current moment of a deployment without cluster mode: the latest Sentinel event, and whether the Sentinels can fail over. */
 final class GroupMoment {
     private final Messages messages;
     private final StoryFormatter formatter;
@@ -79,7 +79,7 @@ final class GroupMoment {
         MomentSentence state = new MomentSentence(
                 messages.get("moment.group.served", masters.size(), String.join(", ", masters)),
                 away.isEmpty() ? "" : messages.get("moment.group.away", String.join(", ", away), away.size()));
-        // both tell what is so, and neither is a next step
+        // both parts describe the current state; neither is a next step
         boolean isUnwatched = !shown.sentinels().isEmpty()
                 && shown.sentinels().all().stream().noneMatch(SentinelReports.SentinelReport::answers);
         return new MomentSentence(state.whole(), isUnwatched ? messages.get("moment.group.unwatched") : "");

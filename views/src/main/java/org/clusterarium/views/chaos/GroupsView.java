@@ -18,7 +18,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The two sides of the network: a host that is dragged to the other side is cut off, or connected again. */
 final class GroupsView extends HBox {
     private static final PseudoClass TARGET = PseudoClass.getPseudoClass("target");
-    /** More hosts are cut off from their menus. */
+    /** With more hosts this view is hidden; they are then cut off from their menus. */
     private static final int MAX_HOSTS = 12;
 
     private final LabControl lab;
@@ -102,7 +102,7 @@ final class GroupsView extends HBox {
         }
     }
 
-    /** Opens and closes the two sides: most of the time the room is better used for the story. */
+    /** The button that shows and hides this view; most of the time the space is better used for the story. */
     ToggleButton opener() {
         return opener;
     }

@@ -18,10 +18,10 @@ import org.clusterarium.views.words.NodeNames;
  * What can be done to a host.
  *
  * @param state of the host as a whole
- * @param canKill whether something on it still lives
+ * @param canKill whether a process on it is still running or paused
  * @param canBoot whether something on it is killed
- * @param wrong what lasts at it: a cut, a slow line, a full disk
- * @param turnsNetwork cuts it off, or connects it again
+ * @param wrong its active faults, such as a partition, a slow link or a full disk
+ * @param turnsNetwork the fault that cuts it off, or reconnects it
  */
 public record HostControl(
         String name,
@@ -31,7 +31,7 @@ public record HostControl(
         List<NodeControl> nodes,
         List<Fault.Lasting> wrong,
         Fault turnsNetwork) {
-    /** What has a button of its own. */
+    /** The fault types that have their own button. */
     private static final Set<Class<?>> OWN_BUTTON =
             Set.of(Fault.KillHost.class, Fault.BootHost.class, Fault.Partition.class);
 
@@ -69,7 +69,7 @@ public record HostControl(
         return new HostControl(
                 host.host().name(),
                 host.state(),
-                // its state also tells of its Sentinels
+                // the host's state also covers its Sentinels
                 host.state() == ProcessState.RUNNING
                         || host.state() == ProcessState.PAUSED
                         || nodes.stream().anyMatch(NodeControl::canKill),
@@ -79,17 +79,17 @@ public record HostControl(
                 faults.turning(host.host().name()));
     }
 
-    /** Kills it while something on it lives, and boots it otherwise. */
+    /** The power button's fault: kills the host if a process on it is alive, and boots it otherwise. */
     Fault power() {
         return canKill ? new Fault.KillHost(name) : new Fault.BootHost(name);
     }
 
-    /** Whether it reaches no other hosts but those that are cut off as well. */
+    /** Whether the host is partitioned: it reaches only hosts that are cut off as well. */
     public boolean isCutOff() {
         return wrong.stream().anyMatch(Fault.Cut.class::isInstance);
     }
 
-    /** Faults that are less common than a power cut, as they are met in practice; some apply to dead hosts only. */
+    /** Realistic faults that are less common than a power cut; some apply to dead hosts only. */
     List<Fault> further() {
         return further(name, canKill());
     }

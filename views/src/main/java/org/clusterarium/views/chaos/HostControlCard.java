@@ -35,7 +35,7 @@ final class HostControlCard extends VBox {
     private final Label name = new Label();
     private final Label state = new Label();
     private final Button power = new Button();
-    /** Invisible, with the word that {@link #power} has at other times: so it is as wide for every host. */
+    /** An invisible button with the other label of {@link #power}, so that the button has the same width for every host. */
     private final Button otherPower = new Button();
 
     private final StackPane powerBox = new StackPane(otherPower, power);
@@ -114,7 +114,7 @@ final class HostControlCard extends VBox {
         power.setDisable(obstacle.isPresent() || (!host.canKill() && !host.canBoot()));
         String help = messages.get(boot ? "host.boot.help" : "host.kill.help");
         Reasons.explain(powerBox, power, obstacle.orElse(help));
-        // hosts of others have no switch of ours
+        // hosts outside a lab cannot be switched
         powerBox.setVisible(host.state() != ProcessState.UNKNOWN);
         showNodes();
     }

@@ -13,7 +13,7 @@ import org.clusterarium.model.trace.TraceEvent.KeyReply;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** Says what becomes of the key that the user follows, as long as that is the latest news. */
+/** Describes what happens to the key that the user follows, as long as no later event has occurred. */
 final class KeySentences {
     private final Messages texts;
 
@@ -22,7 +22,7 @@ final class KeySentences {
         this.texts = texts;
     }
 
-    /** Empty if no key is followed, or something else has happened since. */
+    /** The sentence about the followed key; empty if no key is followed, or something else has happened since. */
     Optional<MomentSentence> write(Timeline timeline, long nowMicros) {
         return KeyTrail.at(timeline, nowMicros).flatMap(trail -> {
             DeploymentSnapshot shown = timeline.snapshotAt(nowMicros);
@@ -50,7 +50,7 @@ final class KeySentences {
         return say(key, command, names.of(former), names.of(loss.master()));
     }
 
-    /** An answer stays until the next one comes, so that it can be read. */
+    /** Describes the command's progress. A reply stays until the next one arrives, so that it can be read. */
     private MomentSentence onTheWay(KeyTrail trail, KeyJourney journey, long nowMicros, NodeNames names) {
         List<KeyJourney.Leg> answers = journey.legs().stream()
                 .filter(leg -> leg.way() == KeyJourney.Direction.TO_CLIENT && leg.leavesMicros() <= nowMicros)

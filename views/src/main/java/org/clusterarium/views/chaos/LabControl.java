@@ -9,7 +9,7 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** The way of every view to the lab: says whether faults are possible at all, injects them, and reports the ones that failed. */
+/** The views' access to the lab: checks whether faults are possible, injects them, and reports the ones that failed. */
 public final class LabControl {
     /** Why no fault can be injected now. */
     public enum Obstacle {
@@ -23,7 +23,7 @@ public final class LabControl {
     private final BiConsumer<Fault, String> onFailure;
     private final PlacementRepair placement;
 
-    /** @param onFailure told on the window's thread which fault could not be injected and why */
+    /** @param onFailure called on the window's thread with the fault that could not be injected and the reason */
     public LabControl(MomentViewModel moment, Executor windowThread, BiConsumer<Fault, String> onFailure) {
         this.moment = moment;
         this.windowThread = windowThread;
@@ -36,7 +36,7 @@ public final class LabControl {
         return moment;
     }
 
-    /** Empty when faults can be injected. */
+    /** Why no fault can be injected now; empty if faults can be injected. */
     public Optional<Obstacle> obstacle() {
         Optional<Deployment> deployment = moment.deployment().get();
         if (deployment.isEmpty()) {
@@ -48,7 +48,7 @@ public final class LabControl {
         return moment.live().get() ? Optional.empty() : Optional.of(Obstacle.NOT_LIVE);
     }
 
-    /** Whether the lab that is shown can have it. */
+    /** Whether the lab that is shown supports the fault. */
     public boolean isPossible(Fault fault) {
         return moment.deployment()
                 .get()
@@ -58,7 +58,7 @@ public final class LabControl {
 
     /**
      * Injects a fault without waiting; does nothing while there is an obstacle, or if this kind of deployment cannot carry it out. After {@link Fault.HealAll}, the
-     * first masters become masters again as soon as all nodes are back, unless another fault comes before.
+     * original masters become masters again as soon as all nodes are back, unless another fault comes before.
      */
     public void inject(Fault fault) {
         if (obstacle().isPresent()) {

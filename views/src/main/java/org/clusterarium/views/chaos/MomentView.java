@@ -15,9 +15,9 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.StepPace;
 import org.clusterarium.views.words.WrappedAddresses;
 
-/** What happens now, and what it waits for. It always has the same room, so that nothing moves when it changes. */
+/** A label that says what happens now and what comes next. Its size is fixed, so that the layout does not shift when the text changes. */
 public final class MomentView extends Label {
-    /** Granularity of the times that it tells. */
+    /** Granularity of the times that it displays. */
     private static final long TICK_MICROS = 100_000;
 
     private static final long LEAD_MICROS = 12_000_000;
@@ -82,7 +82,7 @@ public final class MomentView extends Label {
         }
     }
 
-    /** A step, news of the key and the result of a lesson stand in the headline for a while. Then the health of the deployment gets it back. */
+    /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */
     private boolean leads(MomentSentence told, long nowMicros) {
         if (!told.now().equals(latest)) {
             latest = told.now();
@@ -92,7 +92,7 @@ public final class MomentView extends Label {
         return lead.isPresent() && isSpecial && Math.abs(nowMicros - latestMicros) < LEAD_MICROS;
     }
 
-    /** While a failover is under way, the sentence counts down. */
+    /** Whether the passage of time may have changed the sentence. During a failover it counts down. */
     private boolean hasNews(Optional<Timeline> timeline, long now) {
         return now < writtenAt
                 || !sentence.next().isEmpty()

@@ -14,7 +14,7 @@ import org.clusterarium.views.words.Messages;
 
 /** Chooses the large sentence, in the window and in web pages: the step that is explained, news of the followed key, or else what happens now. Needs no toolkit. */
 public final class Narrator {
-    /** The picture shows these with the next snapshot only. */
+    /** Kinds of steps that appear in the picture only with the next snapshot. */
     private static final Set<StoryKind> POLLED =
             Set.of(StoryKind.FAULT, StoryKind.REPAIR, StoryKind.PROMOTED, StoryKind.RETURNED_AS_REPLICA);
 
@@ -39,7 +39,7 @@ public final class Narrator {
         keys = new KeySentences(texts);
     }
 
-    /** @param resting the step of {@link #explained} at which the moment rests */
+    /** @param resting the step of {@link #explained} at which playback is paused */
     public MomentSentence say(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
         return news(timeline, nowMicros, resting).orElseGet(() -> moments.write(timeline, nowMicros));
     }

@@ -27,7 +27,7 @@ final class PlacementRepair {
     private final Consumer<Throwable> onFailure;
     private Subscription waiting = Subscription.EMPTY;
 
-    /** @param onFailure told on the window's thread why the failovers could not begin */
+    /** @param onFailure called on the window's thread if the failovers could not begin */
     PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
         this.moment = moment;
         this.windowThread = windowThread;

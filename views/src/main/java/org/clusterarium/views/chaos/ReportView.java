@@ -23,11 +23,11 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.WrappedAddresses;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Stopwatches of the slots that took no writes, and the story of the latest failover: a list that is scrolled to its newest line. A click on a line shows its moment. */
+/** Shows write outages as stopwatches, and the story of the latest failover, scrolled to its newest line. A click on a line jumps to its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
     private static final int OUTAGES_SHOWN = 4;
-    /** A replay begins so long before the fault. */
+    /** A replay begins this long before the fault. */
     private static final long LEAD_MICROS = 1_000_000;
 
     private final MomentViewModel moment;
@@ -49,7 +49,7 @@ public final class ReportView extends VBox {
 
     private double shownHeight;
 
-    /** @param placeholder stands there while there is no story */
+    /** @param placeholder the text shown while there is no story */
     public ReportView(MomentViewModel moment, Messages messages, String placeholder) {
         this.moment = moment;
         this.messages = messages;
@@ -93,7 +93,7 @@ public final class ReportView extends VBox {
         getChildren().setAll(head, none, scroll);
     }
 
-    /** Shows the end of a story that has grown: only once the scroll pane knows of it, for it first returns to what it showed before. */
+    /** Scrolls to the end of a story that has grown. This must follow the scroll pane's layout, which restores the previous position. */
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
@@ -126,7 +126,7 @@ public final class ReportView extends VBox {
         showOutages(report.outages());
     }
 
-    /** Lines that are the same stay: a large cluster has hundreds, and to style them all takes many frames. */
+    /** Updates only the lines that changed: a large cluster has hundreds, and styling them all takes many frames. */
     private void showStory(VBox box, List<StorySentence> shownStory, List<StorySentence> lines) {
         if (lines.equals(shownStory)) {
             return;
@@ -165,7 +165,7 @@ public final class ReportView extends VBox {
     }
 
     private void showOutages(List<ChaosReport.Stopwatch> list) {
-        // what is over leaves its room to the story
+        // outages that have ended leave their space to the story
         int running = (int) list.stream().filter(ChaosReport.Stopwatch::running).count();
         int told = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
         int skipped = list.size() - told;

@@ -13,7 +13,7 @@ import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.words.Messages;
 
-/** Gives the steps of one story their reasons, in their order. After each fault, it gives each reason once. */
+/** Supplies the explanation for each step of one story, in order. After each fault, each explanation is given only once. */
 final class StepReasons {
     private final Messages texts;
     private final LongFunction<DeploymentSnapshot> snapshots;
@@ -28,7 +28,7 @@ final class StepReasons {
         this.snapshots = snapshots;
     }
 
-    /** Empty if the step needs no reason. */
+    /** The explanation of a step; empty if it needs none, or it was already given. */
     String of(StoryStep step) {
         if (step.fault().isPresent()) {
             given.clear();
@@ -39,7 +39,7 @@ final class StepReasons {
         return texts.has(chosen) && (given.add(chosen) || step.kind() == StoryKind.VOTE) ? texts.get(chosen) : "";
     }
 
-    /** That a replica has failed changes nothing for clients. */
+    /** Whether the step reports a replica's failure, which changes nothing for clients. */
     private static boolean isAboutReplica(StoryStep step, ClusterTopology then) {
         boolean isVerdict = step.kind() == StoryKind.PFAIL || step.kind() == StoryKind.FAIL_AGREED;
         return isVerdict

@@ -35,10 +35,10 @@ import org.clusterarium.views.words.Quantities;
 
 /** Writes a failover story in sentences. Needs no toolkit: the window, the command line and the demo tell the same story. */
 public final class StoryFormatter {
-    /** Equal steps about several nodes within this time are one sentence. */
+    /** Equal steps about several nodes within this time are merged into one sentence. */
     private static final long ONE_SENTENCE_MICROS = 100_000;
 
-    /** Equal events of several Sentinels within this time are one sentence. */
+    /** Equal events of several Sentinels within this time are merged into one sentence. */
     private static final long ONE_EVENT_MICROS = 1_000_000;
 
     private static final int MAX_VOTES_TOLD = 5;
@@ -117,7 +117,7 @@ public final class StoryFormatter {
      * The whole story as lines of text, with the outages and the writes at its end.
      *
      * @param sentences of the story
-     * @param snapshot what the probe saw
+     * @param snapshot supplies the probe's report
      */
     public String asText(FailoverStory story, List<StorySentence> sentences, DeploymentSnapshot snapshot) {
         StringBuilder text = new StringBuilder();

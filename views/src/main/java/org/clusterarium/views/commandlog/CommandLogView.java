@@ -21,7 +21,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 
-/** The command log: when, what redis-cli would be told, what came of it; the selected line can be copied. */
+/** The command log: each command's time, its redis-cli equivalent and its result. The selected line can be copied. */
 public final class CommandLogView extends VBox {
     private static final PseudoClass CHANGING = PseudoClass.getPseudoClass("changing");
     private static final PseudoClass FAILED = PseudoClass.getPseudoClass("failed");
@@ -53,7 +53,7 @@ public final class CommandLogView extends VBox {
         subscription = viewModel.entries().subscribe(this::show);
     }
 
-    /** Looks again when it is time to. */
+    /** Called once per frame; refreshes the list periodically. */
     public void pulse(long elapsedWallMicros) {
         viewModel.pulse(elapsedWallMicros);
     }
@@ -83,7 +83,7 @@ public final class CommandLogView extends VBox {
         }
     }
 
-    /** Time, line, outcome. */
+    /** A row with a command's time, text and result. */
     private final class EntryCell extends ListCell<CommandLog.Entry> {
         private final Label time = Parts.fixedLabel("", "command-log-time");
         private final Label line = Parts.label("", "command-log-line");

@@ -23,7 +23,7 @@ public final class CommandLogViewModel {
         polls.subscribe(value -> look());
     }
 
-    /** Whether commands are shown that only keep the picture up to date. */
+    /** Whether to show polling commands, which only keep the picture up to date. */
     public BooleanProperty polls() {
         return polls;
     }
@@ -32,7 +32,7 @@ public final class CommandLogViewModel {
         return entries.getReadOnlyProperty();
     }
 
-    /** Looks again when it is time to. */
+    /** Called once per frame; refreshes the entries every 300 ms. */
     public void pulse(long elapsedWallMicros) {
         sinceRefreshMicros += elapsedWallMicros;
         if (sinceRefreshMicros >= PAUSE_MICROS) {

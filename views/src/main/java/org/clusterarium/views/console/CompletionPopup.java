@@ -8,7 +8,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.stage.Popup;
 
-/** Words that a line can go on with, above it. The keys stay with the line. */
+/** A popup with completions above the command line. The keyboard focus stays in the line. */
 final class CompletionPopup {
     private static final int MAX_ROWS = 8;
     private static final double ROW_EM = 2;

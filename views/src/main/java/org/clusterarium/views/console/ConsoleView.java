@@ -35,7 +35,7 @@ import org.clusterarium.views.words.Messages;
 public final class ConsoleView extends StackPane {
     private static final KeyCombination CLEAR = KeyCombination.valueOf("Shortcut+L");
     private static final KeyCombination AGREE = KeyCombination.valueOf("Shortcut+Enter");
-    /** Shorter commands need no sign that they are under way. */
+    /** The "running" notice appears only after this time, so that short commands do not show it. */
     private static final long TIMEOUT_MICROS = 300_000;
 
     private final ConsoleViewModel viewModel;
@@ -89,7 +89,7 @@ public final class ConsoleView extends StackPane {
                     describe(line.getText());
                 }),
                 viewModel.target().subscribe(node -> answer()),
-                // who opens this page wants to type
+                // a user who opens this page wants to type
                 sceneProperty().subscribe(scene -> Platform.runLater(line::requestFocus)));
         writeAll();
     }
@@ -198,7 +198,7 @@ public final class ConsoleView extends StackPane {
         return true;
     }
 
-    /** Describes the chosen word before the person takes it. */
+    /** Moves the selection in the completions and previews the help for the selected word. */
     private void choose(int step) {
         completions.move(step);
         completions.chosen().ifPresent(word -> describe(completed(word)));
@@ -294,7 +294,7 @@ public final class ConsoleView extends StackPane {
         output.end();
     }
 
-    /** The head of the page: what the last command has shown, or who gets the next one. */
+    /** Updates the page header with the summary of the last command, or else the target of the next one. */
     private void answer() {
         String next = viewModel
                 .target()

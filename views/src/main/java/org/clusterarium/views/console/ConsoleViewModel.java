@@ -63,16 +63,16 @@ public final class ConsoleViewModel {
         /** @param isJoined whether several nodes were asked */
         record Answers(List<JoinedAnswer> answers, boolean isJoined) implements Entry {}
 
-        /** It was not sent. */
+        /** The command was refused and not sent. */
         record Refused(Verdict verdict, NodeCommand command) implements Entry {}
 
-        /** It was not sent, because the server does not tell what it does. */
+        /** The command was not sent, because the server has not supplied its command table. */
         record Undescribed() implements Entry {}
 
-        /** @param wasSent whether it is unknown what became of it */
+        /** @param wasSent whether the command had been sent, so that its outcome is unknown */
         record Cancelled(boolean wasSent) implements Entry {}
 
-        /** Something else went wrong. */
+        /** Any other error. */
         record Problem(String text) implements Entry {}
     }
 
@@ -83,7 +83,7 @@ public final class ConsoleViewModel {
         record Running(String line) implements State {}
 
         /**
-         * The consent of the person.
+         * Waits for the user to confirm a command.
          *
          * @param largeBytes size of the value that would be read; 0 for a command that changes something
          */
@@ -118,7 +118,7 @@ public final class ConsoleViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** What the servers know; empty until {@link #pulse()} has asked them. */
+    /** The commands that the servers support; empty until {@link #pulse()} has fetched them. */
     public ReadOnlyObjectProperty<CommandTable> table() {
         return table.getReadOnlyProperty();
     }
@@ -128,7 +128,7 @@ public final class ConsoleViewModel {
         return addresses(moment.snapshot().get().topology().nodes());
     }
 
-    /** As questions name it. */
+    /** The deployment's name as shown in confirmation prompts. */
     String deployment() {
         return moment.labelledName();
     }
@@ -172,7 +172,7 @@ public final class ConsoleViewModel {
     /**
      * Sends a line if the mode permits it.
      *
-     * @return whether it was taken; otherwise the person may correct it
+     * @return whether the line was accepted; otherwise the user may correct it
      */
     public boolean enter(String line) {
         List<String> words;
@@ -185,7 +185,7 @@ public final class ConsoleViewModel {
         if (words.isEmpty() || state.get() instanceof State.Running || console().isEmpty()) {
             return false;
         }
-        // a question that the person passes over is answered
+        // entering a new command cancels a pending confirmation
         cancel();
         NodeCommand command = NodeCommand.ofBytes(QuotedWords.bytes(line));
         history.add(line);
@@ -258,7 +258,7 @@ public final class ConsoleViewModel {
         });
     }
 
-    /** The person agrees to what {@link State.Asking} says. */
+    /** Confirms and sends the command of {@link State.Asking}. */
     public void agree() {
         if (state.get() instanceof State.Asking asked) {
             send(asked.line(), asked.command(), asked.nodes());
@@ -299,7 +299,7 @@ public final class ConsoleViewModel {
                 });
     }
 
-    /** Ends a command that takes long, or does not send the one that waits for consent. */
+    /** Cancels the running command, or the one that awaits confirmation. */
     public void cancel() {
         if (!(state.get() instanceof State.Ready)) {
             boolean wasSent = sent.isPresent();

@@ -17,7 +17,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** The output of the console as text, and its questions. */
 final class ConsoleWords {
-    /** More addresses say less than their number. */
+    /** Above this limit, the number of nodes is shown instead of their addresses. */
     private static final int MAX_NODES = 2;
     /** Longer answers would make the window slow. */
     private static final int MAX_CHARACTERS = 200_000;
@@ -32,7 +32,7 @@ final class ConsoleWords {
         quantities = new Quantities(language);
     }
 
-    /** With a line end. */
+    /** An entry as text, ending with a line break. */
     String text(Entry entry, boolean isJson) {
         String text = switch (entry) {
             case Entry.Command command ->
@@ -89,7 +89,7 @@ final class ConsoleWords {
                                 : texts.get("some", same, all));
     }
 
-    /** What the person has to agree to. */
+    /** The text of a confirmation prompt. */
     String question(State.Asking asked, String deployment) {
         return asked.largeBytes() > 0
                 ? texts.get(

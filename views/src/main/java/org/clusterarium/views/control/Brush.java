@@ -93,7 +93,7 @@ public final class Brush {
         if (width(text, lettering) <= width) {
             return text;
         }
-        // by halving: letter by letter, the names of a thousand nodes stopped the window for minutes
+        // binary search: letter by letter, the names of a thousand nodes froze the window for minutes
         int fits = 0;
         int tooLong = text.length();
         while (tooLong - fits > 1) {

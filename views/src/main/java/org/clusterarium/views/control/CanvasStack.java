@@ -44,7 +44,7 @@ public final class CanvasStack extends Region {
         return brush;
     }
 
-    /** Small pictures right below a layer, or above all of them for the number of layers; new ones with every call. */
+    /** Adds a new sprite layer right below a canvas layer. Pass the number of layers to put it above all of them. */
     public Sprites addSpritesBelow(int layer) {
         Sprites sprites = new Sprites();
         getChildren().add(getChildren().indexOf(layer < layers.size() ? layers.get(layer) : palette), sprites);
@@ -61,7 +61,7 @@ public final class CanvasStack extends Region {
         return layers.getFirst().getHeight();
     }
 
-    /** The context of a layer, 0 being the lowest, with everything wiped off it. */
+    /** Clears a layer, 0 being the lowest, and returns its graphics context. */
     public GraphicsContext wiped(int layer) {
         GraphicsContext graphics = layers.get(layer).getGraphicsContext2D();
         graphics.clearRect(0, 0, canvasWidth(), canvasHeight());

@@ -21,7 +21,7 @@ public final class Clip {
         Clipboard.getSystemClipboard().setContent(content);
     }
 
-    /** What is in it; empty for anything but text. */
+    /** The clipboard's text; empty if it holds no text. */
     public static String text() {
         return Optional.ofNullable(Clipboard.getSystemClipboard().getString()).orElse("");
     }

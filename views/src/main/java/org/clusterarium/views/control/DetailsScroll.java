@@ -7,7 +7,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/** Details: as high as they are, and scrolled where there is less room. */
+/** A scroll pane for details. It prefers the height of its content and scrolls only if there is less room. */
 public final class DetailsScroll extends ScrollPane {
     private final Region content;
     private @Nullable Node wanted;
@@ -38,7 +38,7 @@ public final class DetailsScroll extends ScrollPane {
             if (content.getHeight() == seenHeight) {
                 wanted = null;
             } else {
-                // beside a scroll bar that has just come, text may need another line
+                // a scroll bar that has just appeared may wrap the text onto another line
                 seenHeight = content.getHeight();
                 Platform.runLater(this::requestLayout);
             }
@@ -53,7 +53,7 @@ public final class DetailsScroll extends ScrollPane {
         return Orientation.HORIZONTAL;
     }
 
-    /** JavaFX prefers the same height for every content. */
+    /** Uses the content's height; the JavaFX default is the same for every content. */
     @Override
     protected double computePrefHeight(double width) {
         return snappedTopInset() + content.prefHeight(width) + snappedBottomInset();

@@ -21,7 +21,7 @@ public final class DialogForm extends GridPane {
     private final String dialog;
     private final UnaryOperator<String> texts;
 
-    /** A grid does not count its hidden rows. */
+    /** Counted here, because a grid does not count its hidden rows. */
     private int rows;
 
     /** @param texts gives the text of a key */

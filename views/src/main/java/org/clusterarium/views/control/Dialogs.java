@@ -13,11 +13,11 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** What all dialogs over the window share. */
+/** Shared styling and keyboard handling for the dialogs that overlay the window. */
 public final class Dialogs {
     private Dialogs() {}
 
-    /** Makes a layer the veil of a dialog, and gives its parts the styles of all dialogs, such as {@code dialog-title}. */
+    /** Styles a layer as a dialog's backdrop, and adds the style sheet of all dialogs, with classes such as {@code dialog-title}. */
     public static void dress(Parent dialog, String id) {
         dialog.setId(id);
         dialog.getStyleClass().add("dialog-veil");
@@ -31,7 +31,7 @@ public final class Dialogs {
         return box;
     }
 
-    /** A wheel that turns while the dialog waits; screen readers tell its name. */
+    /** A progress spinner for a dialog; screen readers announce its name. */
     public static ProgressIndicator progress(String name) {
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.getStyleClass().add("dialog-progress");
@@ -58,7 +58,7 @@ public final class Dialogs {
         });
     }
 
-    /** Makes a layer over the window a dialog: screen readers tell its title, and the Tab key goes round in it. */
+    /** Makes an overlay accessible as a dialog: screen readers announce its title, and the Tab key cycles within it. */
     public static void announce(Parent dialog, Labeled title) {
         dialog.setAccessibleRole(AccessibleRole.DIALOG);
         dialog.accessibleTextProperty().bind(title.textProperty());

@@ -5,10 +5,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
-/**
- * A line of text that says less where there is less room, instead of breaking off in the middle of a word: the first of its wordings that
- * fits is shown. Only when even the last one does not fit, that one is cut.
- */
+/** A one-line label that shows the first of several wordings that fits its width. If none fits, the last one is truncated. */
 public final class FittingLabel extends Region {
     private final Label label = new Label();
     private List<String> wordings = List.of("");
@@ -35,7 +32,7 @@ public final class FittingLabel extends Region {
         label.setId(id);
     }
 
-    /** What it would say with all the room in the world. */
+    /** The longest wording. */
     public String fullText() {
         return wordings.getFirst();
     }

@@ -5,7 +5,7 @@ import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/** Several lines in a form. Tab leaves it, as it leaves every other field. */
+/** A text area for forms: Tab moves the focus, as in every other field. */
 public final class FormArea extends TextArea {
     public FormArea() {
         addEventFilter(KeyEvent.KEY_PRESSED, this::leave);

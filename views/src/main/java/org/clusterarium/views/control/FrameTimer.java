@@ -10,7 +10,7 @@ public final class FrameTimer {
     private int next;
     private int count;
 
-    /** Notes that building a frame took so long. */
+    /** Records how long building a frame took. */
     public void record(long durationNanos) {
         nanos[next] = durationNanos;
         next = (next + 1) % CAPACITY;

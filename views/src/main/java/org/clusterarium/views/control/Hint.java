@@ -6,16 +6,13 @@ import javafx.scene.control.Control;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 
-/**
- * Explanations under a pointer that rests. Each tooltip is a window with a scene of its own: it is made when the pointer comes to its node for the
- * first time, so that a window can be painted before.
- */
+/** Lazily created tooltips. Each tooltip is a window with its own scene, so it is created only when the pointer first enters its node. */
 public final class Hint {
     private static final String KEY = "hint";
 
     private Hint() {}
 
-    /** Explains a node, or changes what was said of it; screen readers get the words too. */
+    /** Sets or changes a node's tooltip text, and its help text for screen readers. */
     public static void explain(Node node, String text) {
         node.setAccessibleHelp(text);
         Object known = node.getProperties().get(KEY);

@@ -5,7 +5,7 @@ import javafx.beans.property.IntegerProperty;
 import javafx.scene.control.Spinner;
 import javafx.util.Subscription;
 
-/** A number that can be typed: as in other fields, what is typed after Tab takes the place of what was there. */
+/** An editable integer spinner. As in other fields, its text is selected on focus, so typing replaces it. */
 public final class NumberSpinner extends Spinner<Integer> {
     public NumberSpinner(int least, int most, int value, int step) {
         super(least, most, value, step);

@@ -95,7 +95,7 @@ public final class Parts {
         return button;
     }
 
-    /** A button that gives way where there is too little room. */
+    /** A button that shrinks if there is too little room. */
     public static Button shrinkingButton(String id, String text, Runnable action, String... styles) {
         Button button = button(id, text, action, styles);
         button.setMinWidth(Region.USE_COMPUTED_SIZE);
@@ -140,7 +140,7 @@ public final class Parts {
         return column;
     }
 
-    /** Takes the spare room of a row, so that the parts after it stand at the right. */
+    /** A spacer that takes the spare room of a row and pushes the following parts to the right. */
     public static Region gap() {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);

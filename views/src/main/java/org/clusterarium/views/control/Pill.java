@@ -13,7 +13,7 @@ public final class Pill extends Label {
         INFO("info"),
         MUTED("muted");
 
-        /** No class of the toolkit: web pages use texts that have tones. */
+        /** A string rather than a JavaFX {@code PseudoClass}: web pages also use texts that have tones. */
         private final String name;
 
         Tone(String name) {

@@ -7,7 +7,7 @@ import javafx.scene.layout.Pane;
 public final class Reasons {
     private Reasons() {}
 
-    /** Explains a control: on the control while it works, for then its box does not hear of the mouse, and on its box while it is disabled. */
+    /** Sets the tooltip on the control and on its box: the control gets the mouse events while it is enabled, the box otherwise. */
     public static void explain(Pane box, Control control, String text) {
         Hint.explain(box, text);
         Hint.explain(control, text);

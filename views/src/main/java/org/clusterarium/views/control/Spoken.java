@@ -17,7 +17,7 @@ public final class Spoken {
      */
     public static void name(Node control, String name) {
         Label label = new Label(name);
-        // it is never shown, so it has no skin that would tell its text
+        // the label is never shown, so it has no skin that would supply its accessible text
         label.setAccessibleText(name);
         label.setLabelFor(control);
     }

@@ -11,11 +11,11 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 
 /**
- * Small pictures that move over a canvas. When one of them moves, only the way from its old place to the new one is painted, where a canvas is always
- * painted as a whole: that is most of the work of a window in which nothing but messages moves.
+ * Small pictures that move over a canvas. Moving one repaints only the area between its old and new place, whereas a canvas is always repainted whole. This saves
+ * most of the work when only messages move.
  */
 public final class Sprites extends Group {
-    /** JavaFX paints all of a group anew when more than twelve of its children have changed. */
+    /** Sprites per group. JavaFX repaints a whole group when more than twelve of its children have changed. */
     private static final int IN_GROUP = 10;
 
     private final Deque<Sprite> free = new ArrayDeque<>();
@@ -23,7 +23,7 @@ public final class Sprites extends Group {
     private Map<Object, Sprite> before = new HashMap<>();
     private int made;
 
-    /** While its picture is hidden, a group has no bounds. So JavaFX paints nothing between the place where a sprite vanished and the one where it appears again. */
+    /** A canvas in its own group, which has no bounds while the canvas is hidden. So JavaFX repaints nothing between where a sprite vanishes and reappears. */
     private static final class Sprite extends Group {
         private final Canvas canvas = new Canvas();
         private Object look = "";

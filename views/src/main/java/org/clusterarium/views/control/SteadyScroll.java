@@ -6,12 +6,12 @@ import javafx.scene.control.ScrollPane;
 
 /** Scroll panes whose content keeps its width. */
 public final class SteadyScroll {
-    /** Some lines stay visible, so that the reader finds the place again. */
+    /** The fraction of the viewport that one page scrolls. Some lines stay visible, so that the reader finds the place again. */
     private static final double SCREEN = 0.85;
 
     private SteadyScroll() {}
 
-    /** Keeps the place of the scroll bar free: words would be wrapped anew when it comes, and move the buttons that the user is about to press. */
+    /** Always reserves space for the scroll bar. Otherwise text would rewrap when it appears, and move the buttons that the user is about to press. */
     public static ScrollPane of(ScrollPane pane) {
         pane.setVbarPolicy(ScrollPane.ScrollBarPolicy.ALWAYS);
         pane.skinProperty().subscribe(skin -> {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class TabStops {
     private TabStops() {}
 
-    /** Those of a part of the window, in their order. A control is there only after its first layout. */
+    /** The tab stops inside a node, in order. A control is included only after its first layout. */
     public static List<Node> in(Node part) {
         return stops(part).toList();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the words on a canvas off each other and off what must stay visible. Sizes are pixels. */
+/** Places labels on a canvas so that they overlap neither each other nor reserved areas. Sizes are pixels. */
 public final class WordPlaces {
     private final List<Box> taken = new ArrayList<>();
 
@@ -44,12 +44,12 @@ public final class WordPlaces {
         }
     }
 
-    /** No words are put there any more. */
+    /** Reserves a box, so that no label is placed there. */
     public void take(Box box) {
         taken.add(box);
     }
 
-    /** Takes the first place at which nothing is yet; empty if there is none. */
+    /** Reserves and returns the first candidate that overlaps nothing; empty if there is none. */
     public Optional<Box> free(List<Box> wanted) {
         Optional<Box> free = wanted.stream().filter(box -> covered(box) == 0).findFirst();
         free.ifPresent(this::take);

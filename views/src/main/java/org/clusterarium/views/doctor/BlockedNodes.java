@@ -19,17 +19,14 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/**
- * Finds servers that long commands block again and again. Their own slow logs tell it, so the load of this computer does not count. The logs are read only
- * after an answer came late: quiet servers are asked nothing.
- */
+/** Finds servers that slow commands block repeatedly. It uses their slow logs, so this computer's load does not matter. The logs are read only after a late reply. */
 final class BlockedNodes {
     private static final long REST_MICROS = 20_000_000;
     private static final long RECENT_SECONDS = 60;
     private static final long LONG_MICROS = 100_000;
     private static final int MIN_LONG_COMMANDS = 3;
 
-    /** Watching and moving slots send these. */
+    /** Commands that this program sends for polling and slot migration; they are ignored. */
     private static final Set<String> OWN_COMMANDS = Set.of("CLUSTER", "INFO", "MIGRATE", "RESTORE-ASKING");
 
     private final MomentViewModel moment;
@@ -53,7 +50,7 @@ final class BlockedNodes {
         boolean isRemote = moment.deployment().get().flatMap(Deployment::remote).isPresent();
         if (restMicros <= 0 && wasLate && isRemote && moment.live().get()) {
             restMicros = REST_MICROS;
-            // after a failure the next late answer asks again
+            // after a failure, the next late reply triggers another read
             moment.inspection()
                     .ifPresent(port ->
                             request.await(port.investigate(Investigator::slowLog), read -> log = read, failure -> {}));

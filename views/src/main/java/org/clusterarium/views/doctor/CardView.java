@@ -31,10 +31,10 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.WrappedAddresses;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** A finding: how bad, what, why it matters, evidence, its nodes, and what helps. */
+/** The card of one finding: severity, description, why it matters, evidence, affected nodes and remedy. */
 final class CardView extends VBox {
     /**
-     * Where the buttons of a card lead.
+     * The actions of a card's buttons.
      *
      * @param plan stages a plan that repairs what can be repaired
      * @param open opens a wizard or page
@@ -94,7 +94,7 @@ final class CardView extends VBox {
         setAccessibleText(String.join(". ", card.word(), card.what(), card.why(), card.help()));
     }
 
-    /** One fact about all nodes needs no more room than one about a single node. */
+    /** Collapses the node links behind one hyperlink, so that a finding about all nodes takes no more room than one about a single node. */
     private static VBox folded(FlowPane links, Messages texts) {
         Hyperlink open =
                 new Hyperlink(texts.get("nodes.show", links.getChildren().size()));
@@ -132,14 +132,14 @@ final class CardView extends VBox {
         return ways;
     }
 
-    /** What a finding says, in which the names of nodes and slots lead to them. */
+    /** A finding's title, in which the names of nodes and slots are links. */
     static final class LinkedTitle extends TextFlow {
         private final Map<String, Link> others;
 
-        /** @param help what happens there */
+        /** @param help the link's tooltip */
         record Link(String help, Runnable go) {}
 
-        /** @param ways where each name leads to */
+        /** @param ways the link for each name */
         LinkedTitle(String text, Map<String, Link> ways) {
             others = new LinkedHashMap<>(ways);
             getStyleClass().add("doctor-what");
@@ -170,7 +170,7 @@ final class CardView extends VBox {
             link.setOnAction(event -> way.go().run());
         }
 
-        /** Ways that the text does not name. */
+        /** The links whose names do not occur in the text. */
         Map<String, Link> others() {
             return others;
         }

@@ -13,11 +13,11 @@ import org.clusterarium.views.control.Pill.Tone;
  *
  * @param state of the deployment
  * @param title when and how it was made
- * @param areas every area, found ill or not, in order
+ * @param areas every area, with or without findings, in order
  * @param cards one for each finding, the worst first
  * @param accepted risks that the user has accepted
- * @param silent nodes without an answer, with reason and way out
- * @param left what a plan would leave as it is, with the reason
+ * @param silent nodes that did not reply, with reason and remedy
+ * @param left what the repair plan would not fix, with the reason
  * @param isRepairable whether there is a plan that repairs something
  */
 public record DoctorReport(
@@ -42,13 +42,13 @@ public record DoctorReport(
         return new DoctorReport(state, other, areas, cards, accepted, silent, left, isRepairable);
     }
 
-    /** How an area or a finding is. Each has a shape and a tone: never colour alone. */
+    /** The condition of an area or a finding. Each has an icon and a tone, so that colour is never the only sign. */
     public enum Condition {
         FINE("mdi2c-check-circle-outline", Tone.OK),
         NOTE("mdi2i-information-outline", Tone.INFO),
         WARNING("mdi2a-alert-outline", Tone.WARN),
         ERROR("mdi2a-alert-octagon-outline", Tone.DANGER),
-        /** There was no examination. */
+        /** Not examined. */
         UNSEEN("mdi2h-help-circle-outline", Tone.MUTED);
 
         final String icon;
@@ -67,10 +67,10 @@ public record DoctorReport(
     /** An area and its condition, in a word and in a sentence. */
     public record AreaLine(Area area, Condition condition, String name, String text) {}
 
-    /** A risk that does not count. */
+    /** A risk that the user has accepted, so it does not affect the health state. */
     public record Accepted(String kind, String what, String reason) {}
 
-    /** A node that can be gone to. */
+    /** A link to a node. */
     public record NodeLink(NodeId id, String name) {}
 
     /**

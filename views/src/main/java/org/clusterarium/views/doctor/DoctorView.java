@@ -22,9 +22,9 @@ import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** What is wrong with the cluster: the areas that were looked at, and a card for each finding. */
+/** The doctor page: a card for each finding, and the areas that have problems or were not examined. */
 public final class DoctorView extends VBox {
-    /** An operation has a thousand slots open at a time: the window would stand still for seconds to draw a card for each. */
+    /** An operation can have a thousand slots open at once; drawing a card for each would freeze the window for seconds. */
     private static final int MAX_CARDS = 50;
 
     private final DoctorViewModel viewModel;
@@ -75,7 +75,7 @@ public final class DoctorView extends VBox {
         viewModel.pulse();
     }
 
-    /** The button is not disabled meanwhile, because it would lose the focus. */
+    /** Starts an examination unless one is running. The button is not disabled meanwhile, because it would lose the focus. */
     private void examine() {
         if (!viewModel.state().get().isExamining()) {
             viewModel.examine();
@@ -83,7 +83,7 @@ public final class DoctorView extends VBox {
     }
 
     private void show(DoctorViewModel.State state) {
-        // looks that the user did not ask for must not move what is being read
+        // background examinations must not shift the text that the user is reading
         Parts.show(progress, state.isExamining() && state.report().isEmpty());
         Parts.show(operating, state.isOperating());
         title.setText(
@@ -161,7 +161,7 @@ public final class DoctorView extends VBox {
         return Parts.paragraph(text, "muted", "small");
     }
 
-    /** Areas that are not well or were not examined. The headline tells that the rest is well. */
+    /** Lists the areas that have problems or were not examined. The headline already says that the rest is fine. */
     private static final class AreasView extends GridPane {
         AreasView(List<DoctorReport.AreaLine> areas) {
             setId("doctor-areas");

@@ -19,9 +19,9 @@ public final class DoctorViewModel {
      * What the page shows.
      *
      * @param report the newest, empty before there is one
-     * @param isExamining whether the servers are being asked
-     * @param failure why they could not be asked the last time
-     * @param isOperating whether an operation is under way: what it changes for a while is no finding
+     * @param isExamining whether the servers are being surveyed
+     * @param failure why the last survey failed
+     * @param isOperating whether an operation is under way: its temporary changes are not findings
      */
     public record State(
             Optional<DoctorReport> report, boolean isExamining, Optional<String> failure, boolean isOperating) {
@@ -36,7 +36,7 @@ public final class DoctorViewModel {
     private HealthViewModel.State told = HealthViewModel.State.NOTHING;
     private Optional<HealthVerdict> standing = Optional.empty();
 
-    /** @param zone in which times of day are told */
+    /** @param zone the time zone for times of day */
     public DoctorViewModel(HealthViewModel health, MomentViewModel moment, Messages texts, ZoneId zone) {
         this.health = health;
         this.moment = moment;
@@ -47,7 +47,7 @@ public final class DoctorViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Where plans go, with the look at the cluster that they were made from; without it none is offered. */
+    /** Sets the receiver of repair plans and the survey they were made from. Without it, no plan is offered. */
     public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
         stage = Optional.of(action);
     }
@@ -56,7 +56,7 @@ public final class DoctorViewModel {
         health.opener().ifPresent(window -> window.accept(action));
     }
 
-    /** Simulated nodes have no pages of their configuration and their slow log. */
+    /** Whether the window can perform the action now. Simulated nodes have no configuration or slow log page. */
     private boolean isPossible(FindingAction action) {
         return health.opener().isPresent()
                 && moment.operations().isPresent()
@@ -70,7 +70,7 @@ public final class DoctorViewModel {
         return stage.isPresent();
     }
 
-    /** Hands out the plan that repairs what can be repaired; does nothing without one. */
+    /** Stages the repair plan; does nothing if there is none. */
     public void planFix() {
         health.seen()
                 .get()
@@ -79,13 +79,13 @@ public final class DoctorViewModel {
                 .ifPresent(made -> stage.ifPresent(to -> to.accept(made.fix().plan(), made.survey())));
     }
 
-    /** The user can live with a risk: findings of the kind do not count any more. */
+    /** Accepts a risk: findings of this kind no longer affect the health state. */
     void accept(String kind, String reason) {
         health.decide(before -> before.accepting(kind, reason.strip()));
         tell();
     }
 
-    /** They count again. */
+    /** Revokes an accepted risk, so that its findings count again. */
     void takeBack(String kind) {
         health.decide(before -> before.without(kind));
         tell();
@@ -97,7 +97,7 @@ public final class DoctorViewModel {
         tell();
     }
 
-    /** Looks again, at once. */
+    /** Examines the servers again now. */
     public void examine() {
         health.attend();
         health.examine();

@@ -27,9 +27,9 @@ import org.clusterarium.views.words.Evidence;
  */
 public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, String page, String key) {
     /**
-     * Empty where the window has no way, and where the plan of the fix repairs it.
+     * The action that repairs a finding; empty if the window has none, or if the repair plan covers it.
      *
-     * @param keys how many each node has
+     * @param keys gives each node's number of keys
      */
     static Optional<FindingAction> of(Finding finding, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
         return switch (finding) {

@@ -33,21 +33,21 @@ import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /**
- * How the deployment shown is: the one answer in the window. Each snapshot is judged, together with the latest close look at the servers, which tells their
- * settings. In the present the servers are looked at again whenever they have changed, and while something is found that may pass.
+ * The window's single source for the health of the deployment shown. It judges each snapshot together with the latest survey, which supplies the servers' settings.
+ * While live, it surveys again when the servers change, and while a finding may be temporary.
  */
 public final class HealthViewModel {
-    /** So often figures are judged again while nothing else has changed. */
+    /** The interval at which metrics are judged again while nothing else has changed. */
     private static final long FIGURES_MICROS = 1_000_000;
-    /** Checks compare what every node says of every other: from here on, they run in the background and get time to rest. */
+    /** Checks compare every node's view of every other node. Above this size they run in the background, and less often. */
     private static final int MANY_NODES = 50;
 
     /**
-     * What the doctor tells about.
+     * The input of the doctor page.
      *
-     * @param diagnosis empty before anything was seen
-     * @param isExamining whether the servers are being asked
-     * @param failure why they could not be asked the last time
+     * @param diagnosis empty before the first snapshot
+     * @param isExamining whether the servers are being surveyed
+     * @param failure why the last survey failed
      */
     record State(Optional<Diagnosis> diagnosis, boolean isExamining, Optional<String> failure) {
         static final State NOTHING = new State(Optional.empty(), false, Optional.empty());
@@ -73,7 +73,7 @@ public final class HealthViewModel {
     private long sinceJudgedMicros;
 
     /**
-     * @param operation tells where the operation under way stands, empty while there is none
+     * @param operation supplies the state of the running operation, empty while there is none
      * @param connections where decisions about saved connections are kept; empty if there are none
      * @param windowThread runs a task later on the thread of the window
      */
@@ -92,7 +92,7 @@ public final class HealthViewModel {
         moment.deployment().subscribe(this::begin);
     }
 
-    /** Who opens the wizard or page that repairs a finding; without it no such button is offered. */
+    /** Sets the handler that opens the wizard or page that repairs a finding; without it no such button is offered. */
     public void setOnAction(Consumer<FindingAction> action) {
         opener = Optional.of(action);
     }
@@ -101,12 +101,12 @@ public final class HealthViewModel {
         return opener;
     }
 
-    /** Where large clusters are checked, which would stop the window for several frames. */
+    /** Sets the executor that checks large clusters, which would otherwise block the window for several frames. */
     public void checkOn(Executor thread) {
         background = thread;
     }
 
-    /** Empty while nothing is shown, or nothing was seen of it yet. */
+    /** The current health verdict; empty while no deployment is shown, or before its first snapshot. */
     public ReadOnlyObjectProperty<Optional<HealthVerdict>> standing() {
         return standing.getReadOnlyProperty();
     }
@@ -120,7 +120,7 @@ public final class HealthViewModel {
         return seen.get().diagnosis().map(Diagnosis::findings).orElse(List.of());
     }
 
-    /** The shortest {@code cluster-node-timeout} that the latest close look found, in milliseconds; empty before the first one. */
+    /** The shortest {@code cluster-node-timeout} that the latest survey found, in milliseconds; empty before the first one. */
     public OptionalLong nodeTimeoutMillis() {
         return monitor.flatMap(known -> known.judge().latest()).stream()
                 .flatMap(look -> look.survey().observation().configuration().values().stream())
@@ -168,7 +168,7 @@ public final class HealthViewModel {
         });
     }
 
-    /** Says that the user sees the findings until the next pulse. */
+    /** Marks the findings as visible to the user until the next pulse. */
     void attend() {
         isAttended = true;
     }
@@ -180,7 +180,7 @@ public final class HealthViewModel {
         survey(0, now);
     }
 
-    /** Changes that; for a saved connection it is remembered. */
+    /** Changes the deployment's accepted risks or announced maintenance. For a saved connection the change is stored. */
     public void decide(UnaryOperator<Allowance> change) {
         moment.deployment().get().ifPresent(shown -> {
             Allowance changed = change.apply(allowance(shown));
@@ -212,7 +212,7 @@ public final class HealthViewModel {
         standing.set(Optional.empty());
     }
 
-    /** Empty in the past, and where no server can be asked. */
+    /** The monitor; empty while the past is shown, or if no server can be surveyed. */
     private Optional<Monitor> liveMonitor() {
         return monitor.filter(any -> moment.live().get() && moment.operations().isPresent());
     }
@@ -231,7 +231,7 @@ public final class HealthViewModel {
         return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
     }
 
-    /** Faults and what Sentinels publish change the verdict, though the servers say the same as before. */
+    /** Whether events lie between two snapshots. Faults and Sentinel events change the verdict even if the servers' replies do not change. */
     private boolean hasEvents(DeploymentSnapshot before, DeploymentSnapshot now) {
         return moment.timeline()
                 .filter(past -> before.timeMicros() < now.timeMicros()
@@ -250,7 +250,7 @@ public final class HealthViewModel {
             checking.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
-                // a failure happens again on the window's thread, where the window tells of it
+                // on failure the checks run again on the window's thread, which reports the error
                 checking.await(
                         CompletableFuture.supplyAsync(checks, background),
                         checked -> tell(() -> checked, now, shown),
@@ -261,7 +261,7 @@ public final class HealthViewModel {
         });
     }
 
-    /** A server's own figure counts before the one that this computer has measured. */
+    /** The slow nodes. A server's own slow log takes precedence over the latency that this computer has measured. */
     private Map<NodeId, Slowness> slowNodes() {
         Map<NodeId, Slowness> slow = new TreeMap<>(answers.slowness());
         slow.putAll(blocked.found());

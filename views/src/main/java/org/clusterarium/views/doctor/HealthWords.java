@@ -39,19 +39,19 @@ public final class HealthWords {
     private final DateTimeFormatter clock;
     private final DateTimeFormatter minute;
 
-    /** @param zone in which times of day are told */
+    /** @param zone the time zone for times of day */
     public HealthWords(Locale language, ZoneId zone) {
         texts = Messages.of(HealthWords.class, "Doctor", language);
         clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(zone);
         minute = DateTimeFormatter.ofPattern("HH:mm", language).withZone(zone);
     }
 
-    /** Such as "At risk". */
+    /** The name of a state, such as "At risk". */
     public String name(HealthState state) {
         return findings(NodeId::shortForm).name(state);
     }
 
-    /** Why it is so; empty if there is nothing to tell. */
+    /** The reason for a verdict in one line; empty if there is nothing to report. */
     public String reason(HealthVerdict standing, NodeNames names) {
         if (standing.silentSince().orElse(0) > 0) {
             return texts.get("health.silent", time(standing.silentSince().getAsLong()));
@@ -69,14 +69,14 @@ public final class HealthWords {
         return found.isEmpty() && standing.allowance().workUntilMicros() > 0 ? announced(standing) : found;
     }
 
-    /** That clients cannot write, or that no failover is possible, matters more than any other risk. */
+    /** Whether clients cannot write or no failover is possible, which matters more than any other risk. */
     private static boolean isUrgent(Finding finding) {
         return finding instanceof ServiceFinding.ReadOnly
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;
     }
 
-    /** Why the deployment is in its state now. Servers that refuse the login are not silent. */
+    /** The reason for the deployment's current state. A refused login is reported as such, not as servers that do not reply. */
     public String reason(HealthVerdict standing, NodeNames names, Optional<Deployment> present) {
         return present.filter(any -> standing.health().state() == HealthState.UNKNOWN)
                 .flatMap(Deployment::remote)
@@ -137,7 +137,7 @@ public final class HealthWords {
                 : String.join(texts.get("health.and"), reasons);
     }
 
-    /** The first of several outages must not look like the only one. */
+    /** Describes the first finding, and counts further outages so that it does not look like the only one. */
     private String first(List<Finding> alike, FindingWords words) {
         List<String> all = List.copyOf(words.together(alike).values());
         return all.size() > 1 && alike.getFirst().state() == HealthState.OUTAGE
@@ -145,7 +145,7 @@ public final class HealthWords {
                 : all.getFirst();
     }
 
-    /** Clients may still write to the slots of the other masters. */
+    /** Appends the share of affected slots: clients may still write to the slots of the other masters. */
     private String withShare(String brief, List<Finding> alike, HealthVerdict standing, ClusterTopology topology) {
         Finding first = alike.getFirst();
         boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE

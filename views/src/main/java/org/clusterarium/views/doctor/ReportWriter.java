@@ -43,7 +43,7 @@ final class ReportWriter {
     private final HealthWords health;
     private final Predicate<FindingAction> isPossible;
 
-    /** @param isPossible whether the window can do it for the deployment that it shows */
+    /** @param isPossible whether the window can perform an action for the deployment shown */
     ReportWriter(Messages texts, ZoneId zone, Predicate<FindingAction> isPossible) {
         this.isPossible = isPossible;
         this.texts = texts;
@@ -90,7 +90,7 @@ final class ReportWriter {
                 repairs);
     }
 
-    /** The card about the slots of a failed master also says that it is down. */
+    /** Drops "node failed" findings for masters whose slots have a card, because that card already says the master is down. */
     private static List<Finding> withoutRepetition(List<Finding> all) {
         return all.stream()
                 .filter(finding -> !(finding instanceof MembershipFinding.NodeFailed down)

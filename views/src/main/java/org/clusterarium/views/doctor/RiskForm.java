@@ -39,7 +39,7 @@ final class RiskForm extends VBox {
         getChildren().setAll(open);
     }
 
-    /** Whether the user is about to give a reason, which must not vanish under the keys. */
+    /** Whether the reason field is open; it must not vanish while the user is typing. */
     boolean isOpen() {
         return getChildren().getFirst() instanceof HBox;
     }

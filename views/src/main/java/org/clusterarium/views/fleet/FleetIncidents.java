@@ -63,7 +63,7 @@ final class FleetIncidents {
         });
     }
 
-    /** A link to the worst incident if there is one, and how much of the day is unknown. */
+    /** The summary: a link to the worst incident, if any, and how much of the day was not monitored. */
     Node sentences() {
         return new VBox(worst, rest);
     }
@@ -72,7 +72,7 @@ final class FleetIncidents {
         return list;
     }
 
-    /** Returns how many incidents these deployments had. */
+    /** Shows the incidents of these deployments and returns their number. */
     int show(List<FleetRow> now) {
         rows = now;
         List<FleetIncident> all = FleetIncident.ofLastDay(now);
@@ -151,7 +151,7 @@ final class FleetIncidents {
      * @param deployment its name
      */
     record FleetIncident(String deployment, Incident incident) {
-        /** Those of the last 24 hours, the newest first. */
+        /** The incidents of the last 24 hours, the newest first. */
         static List<FleetIncident> ofLastDay(List<FleetRow> rows) {
             return rows.stream()
                     .flatMap(row -> row.incidents().stream()

@@ -20,7 +20,7 @@ import org.clusterarium.model.watch.Deployment;
  *
  * @param settings of the connection that leads to it; empty for a lab, a simulation or a recording
  * @param deployment empty while the program is not connected
- * @param status empty while nothing was seen of it
+ * @param status empty before its first snapshot
  * @param recorded what the history had at the start, which is known before the status; empty until it is read
  * @param recalledMicros when the history was read before connecting; 0 if it was not
  */
@@ -60,7 +60,7 @@ public record FleetRow(
         return status.filter(known -> !known.name().equals(name)).isPresent();
     }
 
-    /** All that are known, the oldest first. */
+    /** All known incidents, the oldest first. */
     List<Incident> incidents() {
         return status.map(DeploymentStatus::knownIncidents)
                 .filter(known -> !known.isEmpty())
@@ -80,12 +80,12 @@ public record FleetRow(
                         .count();
     }
 
-    /** Empty if none is known. */
+    /** The latest incident; empty if none is known. */
     Optional<Incident> lastIncident() {
         return incidents().reversed().stream().findFirst();
     }
 
-    /** By the clock of the deployment, if it is connected. */
+    /** The current time by the deployment's clock; if it is not connected, the time when its history was read. */
     long nowMicros() {
         return deployment.map(Deployment::nowMicros).orElse(recalledMicros);
     }
@@ -100,7 +100,7 @@ public record FleetRow(
                 .orElse(isWatched() ? HealthState.values().length : HealthState.values().length + 1);
     }
 
-    /** Equal for two rows if only their figures and the reason of their state differ. */
+    /** A comparison key that ignores the row's metrics and the reason for its state. */
     List<Object> outline() {
         return List.of(
                 name,
@@ -112,12 +112,12 @@ public record FleetRow(
                 status.map(known -> known.day().size() > 1));
     }
 
-    /** Empty while it is not known. */
+    /** The health state; empty while it is not known. */
     public Optional<HealthState> state() {
         return status.map(DeploymentStatus::state);
     }
 
-    /** Whether a server answers, but does not let the user in. */
+    /** Whether a server replies but refuses the login. */
     boolean needsPassword() {
         return deployment
                 .flatMap(Deployment::remote)
@@ -125,12 +125,12 @@ public record FleetRow(
                 .isPresent();
     }
 
-    /** NONE for a lab. */
+    /** The connection's label, such as PROD; NONE for a lab. */
     public ConnectionLabel label() {
         return settings.map(ConnectionSettings::label).orElse(ConnectionLabel.NONE);
     }
 
-    /** Empty for none. */
+    /** The name of the deployment's group; empty if it has none. */
     public String group() {
         return settings.map(known -> known.listing().group()).orElse("");
     }

@@ -44,17 +44,17 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The deployments as a table. Each row leads to its deployment, by mouse or Enter. */
 final class FleetTable extends TableView<FleetRow> {
     private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** More rows take one line each. */
+    /** With more rows than this, each row takes only one line. */
     private static final int MAX_TALL = 12;
 
     private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
     private static final double LITTLE_MEMORY = 0.1;
-    /** In a row of one line, the time stands beside the state. */
+    /** Extra width of the state column in one-line rows, where the time stands beside the state. */
     private static final double SINCE_EM = 4.5;
 
     private final FleetWords words;
     private final Quantities quantities;
-    /** By name. Cells follow these: a new item would make the table build all its cells again. */
+    /** The latest row by name. Cells observe these properties, because replacing an item would make the table rebuild all its cells. */
     private final Map<String, ObjectProperty<FleetRow>> latest = new HashMap<>();
 
     private boolean isBrief;
@@ -89,14 +89,14 @@ final class FleetTable extends TableView<FleetRow> {
         column("outage", 9, row -> incident(row, ways));
     }
 
-    /** Whether the user points at a deployment. A pointer that was left there must not keep the worst one from the top all day. */
+    /** Whether the pointer is over a row and has moved recently. An idle pointer must not freeze the row order all day. */
     boolean isPointedAt() {
         return System.nanoTime() - movedNanos < POINTING_NANOS
                 && lookupAll(".table-row-cell").stream()
                         .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
     }
 
-    /** Takes the newest figures of all rows. With many rows, each takes one line. */
+    /** Updates the metrics of all rows. With many rows, each takes one line. */
     void renew(List<FleetRow> rows) {
         latest.keySet().retainAll(rows.stream().map(FleetRow::name).toList());
         rows.forEach(row -> latest(row).set(row));
@@ -184,7 +184,7 @@ final class FleetTable extends TableView<FleetRow> {
         return lines(problem, second);
     }
 
-    /** A link. The keyboard reaches it through the menu of the row. */
+    /** A link to the row's last incident. Keyboard users reach it through the row's menu. */
     private Node incident(FleetRow row, FleetView.Navigation ways) {
         Optional<Incident> last = row.lastIncident();
         if (last.isEmpty()) {
@@ -232,7 +232,7 @@ final class FleetTable extends TableView<FleetRow> {
         return label;
     }
 
-    /** A cell whose content is made of the row, when the row has changed. */
+    /** A cell that builds its content from the row, and replaces it only when it has changed. */
     private static final class Content extends TableCell<FleetRow, FleetRow> {
         private final Function<FleetRow, Node> content;
         private List<Object> shown = List.of();
@@ -257,7 +257,7 @@ final class FleetTable extends TableView<FleetRow> {
             }
         }
 
-        /** A row asks without a width. Wrapped text would then take a line for each letter, and one outage would fill the page. */
+        /** Uses the column's width, because the row passes none. Wrapped text would otherwise take a line per letter, and one outage would fill the page. */
         @Override
         protected double computePrefHeight(double width) {
             if (getGraphic() == null) {

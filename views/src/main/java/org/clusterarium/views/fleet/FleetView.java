@@ -34,7 +34,7 @@ import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The page of all deployments: how the worst is, in one sentence, and a row for each. */
+/** The overview page of all deployments: a headline about the worst state, and a row for each deployment. */
 public final class FleetView extends VBox {
     /** What the page leads to. */
     public interface Navigation {
@@ -144,7 +144,7 @@ public final class FleetView extends VBox {
         updates.unsubscribe();
     }
 
-    /** The keys go to the table. */
+    /** Gives the keyboard focus to the table, or to the incident list if that is shown. */
     public void takeFocus() {
         (table.isVisible() ? table : incidents.list()).requestFocus();
     }

@@ -30,7 +30,7 @@ import org.clusterarium.views.migration.MigrationViewModel;
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
 public final class FleetViewModel {
     private static final long PACE_MICROS = 500_000;
-    /** So often new figures of healthy deployments are shown. To paint them costs as much as to ask the servers. */
+    /** The interval for showing new metrics while all deployments are healthy. Painting them costs as much as polling the servers. */
     private static final long CALM_MICROS = 15_000_000;
 
     private final List<Deployment> open;
@@ -51,7 +51,7 @@ public final class FleetViewModel {
         this.connections = connections;
     }
 
-    /** How the deployments are; set by the application. */
+    /** The source of all deployments' statuses; set by the application. */
     public ObjectProperty<Fleet> fleet() {
         return fleet;
     }
@@ -66,7 +66,7 @@ public final class FleetViewModel {
         return migration;
     }
 
-    /** The worst first. */
+    /** The rows, the worst state first. */
     public ReadOnlyObjectProperty<List<FleetRow>> rows() {
         return rows.getReadOnlyProperty();
     }

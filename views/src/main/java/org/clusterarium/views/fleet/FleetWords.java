@@ -32,7 +32,7 @@ import org.clusterarium.views.words.TroubleWords;
 
 /** The sentences about all deployments, in one language. */
 final class FleetWords {
-    /** More names would make the first sentence long. */
+    /** The most deployments that the headline names; more would make it too long. */
     private static final int MAX_NAMED = 2;
 
     private static final long MICROS_PER_MILLI = 1_000;
@@ -45,7 +45,7 @@ final class FleetWords {
     private final Quantities quantities;
     private final TroubleWords troubles;
 
-    /** @param zone in which times are told */
+    /** @param zone the time zone for displayed times */
     FleetWords(Locale language, ZoneId zone) {
         this.zone = zone;
         texts = Messages.of(FleetWords.class, "Fleet", language);
@@ -59,7 +59,7 @@ final class FleetWords {
         return texts.get(key, arguments);
     }
 
-    /** The answer of the page: how the worst deployments are. */
+    /** The page's headline: the state of the worst deployments. */
     String answer(List<FleetRow> rows) {
         List<FleetRow> seen =
                 rows.stream().filter(row -> row.state().isPresent()).toList();
@@ -82,7 +82,7 @@ final class FleetWords {
                 isNamed ? who : quantities.count(alike.size()));
     }
 
-    /** What else there is to know: the deployments in other states. */
+    /** The line below the headline: how many deployments are in the other states. */
     String rest(List<FleetRow> rows) {
         Map<String, Long> states = rows.stream()
                 .filter(row -> row.state().isPresent())
@@ -96,10 +96,7 @@ final class FleetWords {
         return Stream.concat(others, closed).collect(Collectors.joining(texts.get("between")));
     }
 
-    /**
-     * That the last 24 hours were calm, and for how long no deployment was watched: a night without a recording must not look like a calm one. Empty until the
-     * history is read.
-     */
+    /** Says whether the last 24 hours were calm, and for how long no deployment was watched: an unrecorded night must not look calm. Empty until the history is read. */
     String night(List<FleetRow> rows, boolean isCalm) {
         List<FleetRow> kept = rows.stream()
                 .filter(row -> row.isWatched() && row.settings().isPresent())
@@ -128,12 +125,12 @@ final class FleetWords {
                 : state.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Such as "At risk". */
+    /** The name of the row's state, such as "At risk". */
     String state(FleetRow row) {
         return row.state().map(health::name).orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
     }
 
-    /** Since when, as far as it was seen. */
+    /** Since when the deployment has been in its state, as far as observed. */
     String since(FleetRow row) {
         return row.status()
                 .map(status -> texts.get(
@@ -192,7 +189,7 @@ final class FleetWords {
                 .orElse("");
     }
 
-    /** Begins with a capital letter. */
+    /** Capitalizes the first letter. */
     private static String sentence(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
@@ -208,12 +205,12 @@ final class FleetWords {
                 .orElse("");
     }
 
-    /** Empty if no server was ever seen. */
+    /** The row's metrics; empty if no server was ever seen. */
     private static Optional<Figures> figures(FleetRow row) {
         return row.status().map(DeploymentStatus::figures).filter(figures -> figures.nodes() > 0);
     }
 
-    /** Servers that do not answer this program may all be up. */
+    /** How many of the nodes are up. Shows "?" if none replies to this program, because they may all be up. */
     String nodes(FleetRow row) {
         boolean isSilent =
                 figures(row).filter(figures -> figures.nodesUp() == 0).isPresent();
@@ -249,7 +246,7 @@ final class FleetWords {
                 .orElseGet(() -> row.status().isPresent() ? texts.get("incident.none") : "");
     }
 
-    /** When it began, and how long writes were refused. */
+    /** When an incident began, and how long writes were refused. */
     private String incident(Incident incident, FleetRow row) {
         OptionalLong refused = incident.refusalMicros();
         String start = time(incident.startMicros(), row.nowMicros());

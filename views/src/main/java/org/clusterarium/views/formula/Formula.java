@@ -2,7 +2,7 @@ package org.clusterarium.views.formula;
 
 import java.util.List;
 
-/** A formula, taken apart. The parts are those of MathML. */
+/** The syntax tree of a formula. Its node types follow MathML. */
 public sealed interface Formula {
     Formula NOTHING = new Row(List.of());
 
@@ -22,7 +22,7 @@ public sealed interface Formula {
     /** An index or an exponent that is missing is {@link #NOTHING}. */
     record Scripts(Formula base, Formula index, Formula exponent) implements Formula {}
 
-    /** How a symbol is set. */
+    /** How a symbol is typeset. */
     enum Kind {
         VARIABLE,
         NUMBER,

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.clusterarium.views.formula.Formula.Kind;
 import org.clusterarium.views.formula.Formula.Symbol;
 
-/** Reads one formula from left to right. */
+/** Parses one TeX formula from left to right. */
 final class FormulaReader {
     private static final int LONGEST = 1_000;
     private static final int DEEPEST = 20;
@@ -144,7 +144,7 @@ final class FormulaReader {
         return isThere;
     }
 
-    /** Skips blanks. */
+    /** Skips blanks and returns whether input remains. */
     private boolean hasMore() {
         while (at < tex.length() && Character.isWhitespace(tex.charAt(at))) {
             at++;

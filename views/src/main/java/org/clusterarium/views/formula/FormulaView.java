@@ -14,7 +14,7 @@ public final class FormulaView extends HBox {
     /** How far the middle of a line of text is above its baseline. */
     private static final double AXIS = 0.25;
 
-    /** @param spoken for screen readers */
+    /** @param spoken the text for screen readers */
     public FormulaView(Formula formula, String spoken) {
         super(draw(formula));
         getStyleClass().add("formula");
@@ -44,7 +44,7 @@ public final class FormulaView extends HBox {
         return symbol;
     }
 
-    /** One that is missing keeps its line, so that the other one stays in its place. */
+    /** Draws a subscript or an exponent. A missing one keeps its line, so that the other stays in place. */
     private static HBox script(Formula script) {
         HBox box = styled(
                 "formula-script", script.equals(Formula.NOTHING) ? new Formula.Symbol(Formula.Kind.TEXT, "") : script);
@@ -69,7 +69,7 @@ public final class FormulaView extends HBox {
         return getChildren().getFirst().getBaselineOffset();
     }
 
-    /** Knows its baseline before it is laid out: the text around it asks earlier. */
+    /** A row that computes its baseline before layout, because the surrounding text needs it that early. */
     private static final class Line extends HBox {
         Line(Node... parts) {
             super(parts);
@@ -88,7 +88,7 @@ public final class FormulaView extends HBox {
     /** Two lines that meet at the height of a minus sign. */
     private static final class Stack extends VBox {
         private final Region upper;
-        /** Never shown: it tells the size of the font. */
+        /** Never shown; it only measures the font size. */
         private final Text measure = new Text();
 
         Stack(Region upper, Region lower) {

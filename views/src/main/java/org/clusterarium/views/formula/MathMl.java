@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 public final class MathMl {
     private MathMl() {}
 
-    /** @param isAlone whether it stands on a line of its own */
+    /** @param isAlone whether the formula stands on its own line */
     public static String of(Formula formula, boolean isAlone) {
         return (isAlone ? "<math display=\"block\">" : "<math>") + write(formula) + "</math>";
     }

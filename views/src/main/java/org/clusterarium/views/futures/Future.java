@@ -4,14 +4,14 @@ import java.util.OptionalLong;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * A simulation among those that may have a past in common, and what became of it since the first of them parted: only so can their figures be compared.
+ * A simulation in the tree of forks, with its results. They are counted from the tree's first fork, so that they can be compared.
  *
- * @param depth 0 for one with a beginning of its own, one more than the simulation from which it turned off for all others
- * @param isShown whether it is the deployment of the window
- * @param isCompared whether it is shown beside that one
- * @param outageMicros longest time in which some slot took no writes
- * @param lost acknowledged writes that were gone; empty until they were counted
- * @param difference the first thing that happened otherwise than there, in words; empty if there is none yet
+ * @param depth 0 for a root, otherwise one more than the simulation it was forked from
+ * @param isShown whether it is the window's current deployment
+ * @param isCompared whether it is shown beside the current one
+ * @param outageMicros the longest time for which some slot refused writes
+ * @param lost acknowledged writes that were lost; empty until they were counted
+ * @param difference the first event that differs from its parent, in words; empty if there is none yet
  */
 public record Future(
         Deployment simulation,

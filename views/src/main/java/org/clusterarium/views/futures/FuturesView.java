@@ -15,7 +15,7 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.words.Messages;
 
-/** The futures of a simulation: what is different in each, what became of it, and buttons to show it or to put it beside the one that is shown. */
+/** Lists the forks ("futures") of a simulation: how each differs, its results, and buttons to show it or compare it side by side. */
 public final class FuturesView extends VBox {
     private static final double INDENT_EM = 0.8;
     private static final List<String> COLUMNS = List.of("outage", "refused", "lost");
@@ -29,7 +29,7 @@ public final class FuturesView extends VBox {
 
     /**
      * @param onShow shows a simulation in the window
-     * @param onFork makes another future from the moment shown on
+     * @param onFork forks the simulation at the moment shown
      */
     public FuturesView(FuturesViewModel viewModel, Messages texts, Consumer<Deployment> onShow, Runnable onFork) {
         this.viewModel = viewModel;

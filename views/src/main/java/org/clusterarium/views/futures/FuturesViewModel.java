@@ -19,7 +19,7 @@ import org.clusterarium.views.timeline.TimelineView;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** The simulations of the window as a tree of futures, each with what became of it, and where two of them part. Needs no toolkit. */
+/** The window's simulations as a tree of forks ("futures"), with the results of each and the points where two of them diverge. Needs no toolkit. */
 public final class FuturesViewModel {
     private static final long REFRESH_MICROS = 500_000;
 
@@ -34,8 +34,8 @@ public final class FuturesViewModel {
     private long restMicros;
 
     /**
-     * @param deployments of the window; looked at twice per second
-     * @param compared what is shown beside the deployment of the moment
+     * @param deployments the window's deployments; read twice per second
+     * @param compared the simulation shown beside the current deployment
      * @param texts of the bundle {@code Futures}
      */
     public FuturesViewModel(
@@ -51,12 +51,12 @@ public final class FuturesViewModel {
         words = new MarkWords(Messages.of(TimelineView.class, "Timeline", texts.locale()));
     }
 
-    /** All simulations, each followed by those that turned off from it. */
+    /** All simulations, each followed by its forks. */
     public ReadOnlyObjectProperty<List<Future>> futures() {
         return futures.getReadOnlyProperty();
     }
 
-    /** Moments at which what is shown and what is beside it part, with a word each. */
+    /** The times at which the shown and the compared simulation diverge, each with a label. */
     public Map<Long, String> partings() {
         return partings;
     }
@@ -70,7 +70,7 @@ public final class FuturesViewModel {
         }
     }
 
-    /** Looks now. */
+    /** Rebuilds the list now. */
     public void look() {
         List<Future> all = new ArrayList<>();
         simulations().stream()
@@ -116,7 +116,7 @@ public final class FuturesViewModel {
                 .forEach(other -> add(other, depth + 1, all));
     }
 
-    /** Until when all simulations with the same beginning had their past in common. */
+    /** The time of the earliest fork among the simulations with the same root. */
     private long sharedUntil(Deployment simulation) {
         List<Deployment> family = simulations().stream()
                 .filter(other -> rootOf(other).equals(rootOf(simulation)))
@@ -141,7 +141,7 @@ public final class FuturesViewModel {
 
     private record Parting(Deployment later, Origin origin) {}
 
-    /** If one has turned off from the other, or both from the same. */
+    /** Where two simulations diverge; empty unless one is a fork of the other, or both have the same parent. */
     private static Optional<Parting> partingOf(Deployment one, Deployment other) {
         Optional<Origin> ours = one.origin();
         Optional<Origin> theirs = other.origin();

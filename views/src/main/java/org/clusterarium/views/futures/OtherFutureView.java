@@ -20,9 +20,9 @@ import org.clusterarium.views.topology.TopologyViewModel;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Another simulation beside the one that is shown, at the same moment: where it is not there yet it hurries. */
+/** Shows a second simulation beside the current one, at the same moment. If it lags behind, it is fast-forwarded. */
 public final class OtherFutureView extends VBox implements FrameView {
-    /** So far it runs ahead, so that it need not be told with every frame. */
+    /** How far the simulation runs ahead, so that it need not be advanced on every frame. */
     private static final long AHEAD_MICROS = 200_000;
 
     private final MomentViewModel main;
@@ -33,7 +33,7 @@ public final class OtherFutureView extends VBox implements FrameView {
     /**
      * @param main the moment of the window
      * @param texts of the bundle {@code Futures}
-     * @param onClose takes it away
+     * @param onClose closes this view
      */
     public OtherFutureView(
             MomentViewModel main,

@@ -12,7 +12,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** Beliefs, disputes and the stopwatch in words. */
+/** The texts of the gossip matrix: each node's view of the others, disagreements, and the convergence stopwatch. */
 final class BeliefWords {
     private static final int DISPUTES_TOLD = 3;
 
@@ -59,7 +59,7 @@ final class BeliefWords {
         return text.toString();
     }
 
-    /** What an observer tells of its connection to a subject. */
+    /** The age and the queued bytes of an observer's cluster bus link to a subject. */
     String link(BusLink link, long nowMicros) {
         long age = Math.max(0, nowMicros / 1_000 - link.createdMillis());
         return " " + texts.get("cell.link", quantities.duration(age), quantities.bytes(link.waitingBytes()));
@@ -78,7 +78,7 @@ final class BeliefWords {
         return String.join(", ", parts);
     }
 
-    /** The disputed nodes and who holds what of them; the longest wording first. */
+    /** Summarizes the disputed nodes and how many observers hold each belief; the longest wording first. */
     List<String> disputes(BeliefMatrix matrix, NodeNames names) {
         List<Integer> disputed = matrix.disputed();
         if (disputed.isEmpty()) {

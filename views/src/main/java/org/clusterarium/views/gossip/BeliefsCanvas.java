@@ -14,7 +14,7 @@ import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.NodeNames;
 
-/** Draws the matrix: a colour and a word or a shape for each belief, and a corner where an observer stands alone. */
+/** Draws the matrix: a colour and a word or a shape for each belief, and a corner mark where an observer deviates from the majority. */
 final class BeliefsCanvas {
     private static final double GUTTER = 64;
     private static final double ABOVE = 46;
@@ -36,7 +36,7 @@ final class BeliefsCanvas {
 
     private record Drawn(BeliefMatrix matrix, double width, double height, int colours) {}
 
-    /** @param axis says which way to read: rows believe, columns are believed about */
+    /** @param axis the caption that explains the axes: rows are observers, columns are subjects */
     BeliefsCanvas(CanvasStack canvas, BeliefWords words, String axis) {
         this.canvas = canvas;
         this.brush = canvas.brush();
@@ -78,7 +78,7 @@ final class BeliefsCanvas {
                 .ifPresent(cell -> mark(upper, cell));
     }
 
-    /** Where there is little room, it belongs to the cells. */
+    /** Whether the canvas is too low for the legend; the cells then get its room. */
     private boolean isLow() {
         return canvas.canvasHeight() < LEGEND_FROM * brush.zoom();
     }
@@ -148,7 +148,7 @@ final class BeliefsCanvas {
         }
     }
 
-    /** As many as fit beside each other, disputed ones in any case. */
+    /** Draws as many column names as fit, preferring disputed nodes. */
     private void drawColumnNames(GraphicsContext graphics, BeliefMatrix matrix, NodeNames names) {
         double zoom = brush.zoom();
         Palette palette = brush.palette();
@@ -178,10 +178,10 @@ final class BeliefsCanvas {
         }
     }
 
-    /** Small cells of one colour in one piece: a thousand nodes have a million cells. Returns the last column of the piece. */
+    /** Draws adjacent small cells of one colour as one rectangle, because a thousand nodes have a million cells. Returns the last column drawn. */
     private int drawRun(GraphicsContext graphics, BeliefMatrix matrix, int row, int from) {
         Color colour = ground(matrix, row, from);
-        // who was not asked believes nothing of any node
+        // a node that was not polled has no beliefs, so its whole row has one colour
         int last = matrix.belief(row, from) == Belief.UNASKED ? matrix.size() - 1 : from;
         while (last + 1 < matrix.size() && ground(matrix, row, last + 1) == colour) {
             last++;
@@ -225,7 +225,7 @@ final class BeliefsCanvas {
         }
     }
 
-    /** Without room for a word, trouble fills its cell and carries its shape in the colour of the ground. */
+    /** Draws a cell too small for a word as a shape. Suspected and failed cells use inverted colours. */
     private void drawSmall(GraphicsContext graphics, Belief belief, double x, double y, double width, double height) {
         Color shape = ink(belief);
         if (isTrouble(belief)) {
@@ -254,13 +254,13 @@ final class BeliefsCanvas {
         }
     }
 
-    /** Stands alone with this belief. */
+    /** Draws the corner mark of a belief that deviates from the majority. */
     private void drawCorner(GraphicsContext graphics, double right, double y, double side) {
         graphics.setFill(brush.palette().color(Token.WARN));
         graphics.fillPolygon(new double[] {right, right, right - side}, new double[] {y, y + side, y}, 3);
     }
 
-    /** Where cells are smaller than the eye sees, those that deviate or tell of trouble are drawn larger than they are. */
+    /** When cells are too small to see, enlarges those that deviate or show a node that is not alive. */
     private void magnify(GraphicsContext graphics, BeliefMatrix matrix) {
         double least = 3 * brush.zoom();
         double width = Math.max(least, grid.cellWidth());

@@ -122,7 +122,7 @@ public final class BeliefsView extends StackPane implements FrameView {
 
     private void key(KeyEvent event) {
         if (event.getCode() == KeyCode.ESCAPE && viewModel.cursor().get().isEmpty()) {
-            // then it is meant for the window
+            // without a cursor, Esc is meant for the window
             return;
         }
         switch (event.getCode()) {

@@ -12,7 +12,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 
-/** The opinion of each node about each other node at the window's moment, and since when all are of one mind. Needs no toolkit. */
+/** The opinion of each node about each other node at the window's moment, and since when all nodes agree. Needs no toolkit. */
 public final class BeliefsViewModel {
     /** A cell: the observer and the observed node; indices of {@link BeliefMatrix#nodes()}. */
     public record Cell(int observer, int subject) {}
@@ -40,7 +40,7 @@ public final class BeliefsViewModel {
         return hovered;
     }
 
-    /** The cell of the keyboard. */
+    /** The cell under the keyboard cursor. */
     public ObjectProperty<Optional<Cell>> cursor() {
         return cursor;
     }
@@ -68,7 +68,7 @@ public final class BeliefsViewModel {
                         .allMatch(view -> drawn.views().get(view.getKey()) == view.getValue());
     }
 
-    /** Empty while no node's own view is known. */
+    /** Whether the nodes' views agree, and since when; empty while no node's own view is known. */
     public Optional<Convergence> convergence() {
         if (!moment.timeline().equals(timeline)) {
             timeline = moment.timeline();
@@ -77,19 +77,19 @@ public final class BeliefsViewModel {
         return history.flatMap(past -> past.at(moment.timeMicros().get()));
     }
 
-    /** The cell that is spoken of: under the pointer, or else of the keyboard. */
+    /** The cell to describe: the one under the pointer, or else under the keyboard cursor. */
     public Optional<Cell> spokenOf() {
         return hovered.get().or(cursor::get);
     }
 
-    /** The bus connection from the observer of a cell to its subject; empty if it has none, or does not tell. */
+    /** The bus connection from the observer of a cell to its subject; empty if it has none, or does not report it. */
     Optional<BusLink> link(Cell cell) {
         return moment.snapshot()
                 .get()
                 .link(matrix.nodes().get(cell.observer()), matrix.nodes().get(cell.subject()));
     }
 
-    /** Moves the cell of the keyboard; begins with the first one. */
+    /** Moves the keyboard cursor; it starts at the first cell. */
     public void move(int rows, int columns) {
         int last = matrix.size() - 1;
         if (last >= 0) {
@@ -115,7 +115,7 @@ public final class BeliefsViewModel {
         }
     }
 
-    /** Selects the node that the cell of the keyboard is about. */
+    /** Selects the subject node of the cell under the keyboard cursor. */
     public void select() {
         cursor.get()
                 .ifPresent(

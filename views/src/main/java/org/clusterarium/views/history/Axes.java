@@ -25,12 +25,12 @@ public final class Axes {
     /** @param part of the axis, 0 at its beginning and 1 at its end */
     public record Tick(double part, String label) {}
 
-    /** That of its shard. */
+    /** The colour of a line, which is that of its shard. */
     public static Token colour(Chart.Line line) {
         return line.shard() == ShardNumbering.NONE ? Token.MUTED : Token.shard(line.shard());
     }
 
-    /** That of its worst state. */
+    /** The colour of an incident's worst state. */
     public static Token colour(Incident incident) {
         return switch (incident.worst()) {
             case OUTAGE -> Token.DANGER;
@@ -39,7 +39,7 @@ public final class Axes {
         };
     }
 
-    /** That of all its time: an outage of seconds must not look like one of hours, because a replica was missing afterwards. */
+    /** The colour of the band that spans an incident. An outage of seconds must not look like one of hours because a replica was missing afterwards. */
     public static Token bandColour(Incident incident) {
         long refused = incident.refusalMicros().orElse(Long.MAX_VALUE);
         return refused < (incident.endMicros().orElse(Long.MAX_VALUE) - incident.startMicros()) / 2
@@ -82,9 +82,9 @@ public final class Axes {
     }
 
     /**
-     * Round times of the calendar.
+     * The ticks of the time axis, at round calendar times.
      *
-     * @param most how many there is room for, at least 1
+     * @param most how many ticks there is room for, at least 1
      */
     public static List<Tick> times(Period period, int most, HistoryWords words) {
         long least = period.spanMicros() / most;

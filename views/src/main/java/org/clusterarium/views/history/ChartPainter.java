@@ -24,12 +24,12 @@ import org.clusterarium.views.theme.Token;
 /** Draws one {@link Review} on a canvas of one size: axes, incidents, and the lines or the heat map. */
 final class ChartPainter {
     private static final double TICK_EM = 7;
-    /** An incident of seconds must be seen in a year. */
+    /** Minimum width of an incident in pixels, so that one of seconds is visible in a chart of a year. */
     private static final double MIN_MARK = 3;
     /** With more lines, the bands of their peaks would hide them. */
     private static final int MAX_BANDS = 12;
 
-    /** Points of a line that are drawn at once. JavaFX sorts all edges of a shape for each row of pixels, which takes long for a restless line. */
+    /** Points of a line that are drawn at once. JavaFX sorts all edges of a shape for each row of pixels, which takes long for a noisy line. */
     private static final int PIECE = 16;
 
     private final Brush brush;
@@ -135,7 +135,7 @@ final class ChartPainter {
     private void lines(GraphicsContext graphics) {
         double most = Axes.top(chart);
         for (Chart.Line line : chart.lines().reversed()) {
-            // replicas are thinner, not dashed: dashes in a restless line take long to draw
+            // replicas are thinner, not dashed: dashes in a noisy line take long to draw
             graphics.setStroke(palette.color(Axes.colour(line), line.isMaster() ? 1 : 0.7));
             graphics.setLineWidth((line.isMaster() ? 1.8 : 0.9) * brush.zoom());
             graphics.setLineJoin(StrokeLineJoin.BEVEL);

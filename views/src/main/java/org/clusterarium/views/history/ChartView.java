@@ -30,7 +30,7 @@ import org.clusterarium.views.theme.Token;
 final class ChartView extends VBox {
     private static final int MAX_NAMED = 12;
     private static final int CURSOR_STEPS = 96;
-    /** A shorter drag is a click, and a click so near to an incident means the incident; in pixels. */
+    /** In pixels: a shorter drag counts as a click, and a click within this distance of an incident opens it. */
     private static final double NEAR = 5;
 
     private final HistoryViewModel viewModel;

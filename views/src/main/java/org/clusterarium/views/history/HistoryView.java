@@ -187,7 +187,7 @@ public final class HistoryView extends StackPane {
         say();
     }
 
-    /** A menu that is open stays as it is while its entries are the same. */
+    /** Sets a drop-down's entries and selection. Unchanged entries are not replaced, so that an open drop-down is not disturbed. */
     private static <T> void offer(ComboBox<Named<T>> menu, List<Named<T>> entries, Predicate<Named<T>> isChosen) {
         EventHandler<ActionEvent> action = menu.getOnAction();
         menu.setOnAction(null);

@@ -27,11 +27,11 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /**
- * The period and the figure that the user has chosen, and what the history tells about them. The history is read in the background, one question at a time: a
- * user who zooms quickly gets the last answer only. Belongs to the window's thread.
+ * The period and metric that the user has chosen, and their data from the history. Queries run in the background, one at a time; a user who zooms quickly gets only
+ * the last result. Belongs to the window's thread.
  */
 public final class HistoryViewModel {
-    /** Threads of the platform: SQLite blocks in native code, which would hold up the virtual threads that watch the servers. */
+    /** Runs each task on a platform thread: SQLite blocks in native code, which would hold up the virtual threads that watch the servers. */
     public static final Executor BACKGROUND =
             task -> Thread.ofPlatform().daemon().name("history-reader").start(task);
 
@@ -104,12 +104,12 @@ public final class HistoryViewModel {
         return choice.getReadOnlyProperty();
     }
 
-    /** The last answer; it stays while the next one is read, and if that fails. */
+    /** The last query result; it stays while the next query runs, and if that fails. */
     public ReadOnlyObjectProperty<Optional<Review>> review() {
         return review.getReadOnlyProperty();
     }
 
-    /** Empty until it was read, after the first review. */
+    /** The memory forecast; empty until it has been read, which follows the first review. */
     public ReadOnlyObjectProperty<Optional<MemoryForecast>> forecast() {
         return forecast.getReadOnlyProperty();
     }
@@ -162,12 +162,12 @@ public final class HistoryViewModel {
                 Optional.of(span), choice.get().period(), choice.get().metric()));
     }
 
-    /** Any period; it is moved into the last year if necessary. */
+    /** Chooses an arbitrary period; it is moved into the last year if necessary. */
     void choose(Period period) {
         show(period.zoomed(1, period.at(0.5)).inYearBefore(nowMicros()));
     }
 
-    /** From midnight to midnight, also if the day is not over. */
+    /** Chooses a whole day from midnight to midnight, even if the day is not over. */
     void choose(LocalDate day, ZoneId zone) {
         show(new Period(
                 Times.micros(day.atStartOfDay(zone)),
@@ -184,7 +184,7 @@ public final class HistoryViewModel {
         choice.set(new Choice(Optional.empty(), period, choice.get().metric()));
     }
 
-    /** The shortest span that has an incident, which is then selected. */
+    /** Chooses the shortest span that contains the incident, and selects the incident. */
     public void showIncident(long startMicros) {
         choose(Stream.of(Span.DAY, Span.WEEK, Span.MONTH)
                 .filter(span -> span.before(nowMicros()).fromMicros() <= startMicros)
@@ -198,7 +198,7 @@ public final class HistoryViewModel {
         choose(period().zoomed(factor, aroundMicros));
     }
 
-    /** The period before (-1) or after (1) this one; a day is followed by a day. */
+    /** Moves to the previous (-1) or next (1) period; a calendar day moves by one calendar day. */
     void turn(int direction, ZoneId zone) {
         Optional<LocalDate> next = Times.wholeDay(period(), zone).map(day -> day.plusDays(direction));
         if (next.isEmpty()) {
@@ -208,7 +208,7 @@ public final class HistoryViewModel {
         }
     }
 
-    /** Whether the history can have anything of this day. */
+    /** Whether a day lies within the last year, so that the history can have data for it. */
     boolean hasDay(LocalDate day, ZoneId zone) {
         return !day.isAfter(Times.at(nowMicros(), zone).toLocalDate())
                 && !day.isBefore(Times.at(nowMicros() - Period.YEAR, zone).toLocalDate());
@@ -239,7 +239,7 @@ public final class HistoryViewModel {
         }
     }
 
-    /** An incident is recorded some seconds after its events. */
+    /** Whether there were events since shortly before the last query. An incident is recorded some seconds after its events. */
     private boolean hasNews() {
         return subject.filter(one -> !one.timeline()
                         .events(askedMicros - MIN_REST_MICROS, Long.MAX_VALUE)
@@ -299,7 +299,7 @@ public final class HistoryViewModel {
         });
     }
 
-    /** The page opens on a day. If only the last hour has anything, that would be one thin spike. */
+    /** Switches the default span from a day to an hour if only the last hour has data, which would otherwise be one thin spike. */
     private void narrow(Review read) {
         if (!isSpanChosen
                 && choice.get().span().equals(Optional.of(Span.DAY))

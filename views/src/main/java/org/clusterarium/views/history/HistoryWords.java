@@ -26,7 +26,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** The history in words, for the page and for reports. */
 public final class HistoryWords {
-    /** A shorter gap in the figures is not worth a sentence. */
+    /** If less than this share of a period was recorded, the text mentions the gaps. */
     private static final double MOSTLY = 0.97;
 
     private static final double SOON_DAYS = 1.5;
@@ -39,7 +39,7 @@ public final class HistoryWords {
     private final ZoneId zone;
     private final Map<String, DateTimeFormatter> formats = new HashMap<>();
 
-    /** @param zone in which times are told */
+    /** @param zone the time zone for displayed times */
     public HistoryWords(Locale language, ZoneId zone) {
         texts = Messages.of(HistoryWords.class, "History", language);
         quantities = new Quantities(language);
@@ -114,7 +114,7 @@ public final class HistoryWords {
                 .orElseGet(() -> text("when.period", minute(period.fromMicros()), minute(period.toMicros())));
     }
 
-    /** The heart of an incident as a part of a sentence, such as "writes stopped for 7.9 s at 01:54". */
+    /** The main fact of an incident as a clause, such as "writes stopped for 7.9 s at 01:54". */
     public String headline(Incident incident, long nowMicros) {
         return headline(
                 incident,
@@ -151,7 +151,7 @@ public final class HistoryWords {
                 : text("moment.day", format("clock", micros), format("day", micros));
     }
 
-    /** When it began, how bad it was, and how long it took. */
+    /** An incident's title: its start, its worst state and its duration. */
     public String title(Incident incident) {
         return text(
                 "incident.title",
@@ -169,7 +169,7 @@ public final class HistoryWords {
     /** @param time empty if the text has none of its own */
     record Step(String time, String text) {}
 
-    /** What happened in it: step by step, or in brief. */
+    /** What happened in an incident: step by step, or as a summary. */
     List<Step> story(Incident incident, boolean isWhole) {
         List<IncidentWords.Line> lines = incidents.lines(incident);
         if (!isWhole) {
@@ -186,7 +186,7 @@ public final class HistoryWords {
                 .toList();
     }
 
-    /** A sentence, and then how it is known. */
+    /** The memory forecast as two texts: the prediction and its basis. */
     public List<String> forecast(MemoryForecast forecast, ClusterTopology topology, long nowMicros) {
         Function<NodeId, String> name = id ->
                 topology.node(id).map(node -> node.address().hostAndPort()).orElse(id.shortForm());
@@ -266,7 +266,7 @@ public final class HistoryWords {
         return format("second", micros);
     }
 
-    /** With the year and the time zone. */
+    /** Day and time with the year and the time zone. */
     public String exact(long micros) {
         return format("exact", micros);
     }

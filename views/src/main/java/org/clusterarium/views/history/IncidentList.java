@@ -23,7 +23,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The incidents of a period with their sentences. A click or Enter opens one, Ctrl+C copies it. */
 final class IncidentList extends ListView<Incident> {
-    /** With more incidents than this, only the selected one is told step by step. */
+    /** With more incidents than this, only the selected one is shown step by step. */
     private static final int MAX_EXPANDED = 2;
 
     private final HistoryWords words;

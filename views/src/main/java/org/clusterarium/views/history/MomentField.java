@@ -11,7 +11,7 @@ import org.clusterarium.views.control.Spoken;
 public final class MomentField extends TextField {
     /**
      * @param open gets the moment in microseconds of Unix time
-     * @param complain gets a sentence if the text is no time
+     * @param complain gets an error message if the text is not a valid time
      */
     public MomentField(HistoryWords words, LongSupplier nowMicros, LongConsumer open, Consumer<String> complain) {
         setId("timeline-go-to");

@@ -15,7 +15,7 @@ import org.clusterarium.views.page.Segments;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Chooses the period: the last minute, a span that ends now, or any day; earlier, later, closer and wider. */
+/** The toolbar that chooses the period: the last minute, a span that ends now, or any day. It also has buttons to move and zoom. */
 final class PeriodBar extends FlowPane {
     private static final String LIVE = "LIVE";
 
@@ -56,7 +56,7 @@ final class PeriodBar extends FlowPane {
                                 button("closer", "mdi2m-magnify-plus-outline", () -> zoom(0.5))));
     }
 
-    /** Marks what is chosen. */
+    /** Updates the controls to show the chosen period. */
     void show() {
         boolean isLive = viewModel.live().get();
         presets.select(
@@ -68,7 +68,7 @@ final class PeriodBar extends FlowPane {
         isShowing = false;
     }
 
-    /** Towards the selected incident, if the period has it. A period that ends now keeps its end. */
+    /** Zooms around the selected incident, if it lies in the period. Otherwise a period that ends now keeps its end. */
     private void zoom(double factor) {
         Period period = viewModel.period();
         viewModel.zoom(
@@ -99,7 +99,7 @@ final class PeriodBar extends FlowPane {
         return button;
     }
 
-    /** ISO 8601 in every language; what cannot be read leaves the day as it is. */
+    /** Converts days as ISO 8601 in every language; invalid input leaves the day unchanged. */
     private final class DayText extends StringConverter<LocalDate> {
         @Override
         public String toString(@Nullable LocalDate chosen) {

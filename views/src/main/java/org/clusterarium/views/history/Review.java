@@ -9,9 +9,9 @@ import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
 
 /**
- * What the history tells about a period.
+ * The recorded history of a period: chart, incidents and slot heat map.
  *
- * @param span by which the period was chosen; empty for any other period
+ * @param span the preset that chose the period; empty for any other period
  * @param incidents the newest first
  * @param slots empty unless the heat map was asked for
  * @param nowMicros when it was read
@@ -44,7 +44,7 @@ public record Review(
         return incidents.stream().min(WORST_FIRST);
     }
 
-    /** The incident that began then, if the period has it; otherwise the worst. */
+    /** The incident with the given start time, if the period has it; otherwise the worst. */
     public Optional<Incident> chosenOrWorst(Optional<Long> startMicros) {
         return incidents.stream()
                 .filter(one -> startMicros.equals(Optional.of(one.startMicros())))

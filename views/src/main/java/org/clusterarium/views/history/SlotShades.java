@@ -24,7 +24,7 @@ final class SlotShades {
         return keys <= 0 ? 0 : 1 + (int) ((keys - least) * Token.HEAT_COLOURS / (most - least + 1));
     }
 
-    /** The lowest figure that has a level from 1 on, or a higher one. */
+    /** The lowest key count that has this level (1 or more) or a higher one. */
     long from(int level) {
         return least + Math.ceilDiv((level - 1) * (most - least + 1), Token.HEAT_COLOURS);
     }

@@ -2,7 +2,7 @@ package org.clusterarium.views.history;
 
 import org.clusterarium.model.history.Period;
 
-/** The periods that one click chooses. They end now, and move on with the clock. */
+/** The preset periods. They end now, and move on with the clock. */
 public enum Span {
     HOUR(Period.HOUR),
     DAY(Period.DAY),

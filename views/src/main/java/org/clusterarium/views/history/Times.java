@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.history.Period;
 
-/** Between microseconds of Unix time and the calendar. */
+/** Converts between microseconds of Unix time and calendar times. */
 final class Times {
     private static final Pattern TYPED =
             Pattern.compile("(?:(\\d{4})-(\\d\\d?)-(\\d\\d?)[ T]+)?(\\d\\d?):(\\d\\d)(?::(\\d\\d))?");
@@ -34,7 +34,7 @@ final class Times {
                         && micros(day.plusDays(1).atStartOfDay(zone)) == period.toMicros());
     }
 
-    /** Reads {@code 2026-03-01 01:54:16}. Seconds are optional. Without a date, it is the last time that the clock showed this. */
+    /** Reads {@code 2026-03-01 01:54:16}. Seconds are optional. Without a date, it means the most recent occurrence of that time of day. */
     static Optional<Long> parse(String text, long nowMicros, ZoneId zone) {
         Matcher parts = TYPED.matcher(text.strip());
         if (!parts.matches()) {

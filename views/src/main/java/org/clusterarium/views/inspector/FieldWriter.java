@@ -23,7 +23,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** Puts a node or a hash slot into plain words. */
 final class FieldWriter {
-    /** Peers without a link that are named; the matrix of beliefs shows all. */
+    /** The most peers without a bus link that are named; the gossip matrix shows all. */
     private static final int MAX_NAMED = 8;
 
     private final Messages messages;
@@ -101,7 +101,7 @@ final class FieldWriter {
         fields.add(field("busLink", messages.get(node.linkConnected() ? "link.up" : "link.down")));
     }
 
-    /** Nothing where the node does not tell its bus connections. */
+    /** Adds the fields about cluster bus links, if the node reports them. */
     private void addLinks(List<Field> fields, ClusterNode node, DeploymentSnapshot snapshot, NodeNames names) {
         List<BusLink> links = snapshot.links().getOrDefault(node.id(), List.of());
         if (links.isEmpty()) {

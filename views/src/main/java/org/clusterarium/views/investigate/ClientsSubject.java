@@ -20,7 +20,7 @@ public final class ClientsSubject implements Subject {
     private final MomentViewModel moment;
     private final BiConsumer<Boolean, String> tell;
 
-    /** @param tell what came of it, from any thread: whether it worked, and a sentence */
+    /** @param tell called from any thread with the result: whether it succeeded, and a message */
     public ClientsSubject(Locale language, MomentViewModel moment, BiConsumer<Boolean, String> tell) {
         reporter = new Reporter(language);
         texts = Messages.of(InvestigationView.class, "Investigate", language);

@@ -29,7 +29,7 @@ public final class ConfigurationSubject implements Subject {
          * Asks the nodes for their values, and stages the plan.
          *
          * @param rewrite whether CONFIG REWRITE saves the value
-         * @param problem gets why it cannot be planned, on the thread of the window
+         * @param problem called on the window's thread with the reason if planning fails
          */
         void plan(String option, String value, Set<String> nodes, boolean rewrite, Consumer<String> problem);
     }
@@ -58,7 +58,7 @@ public final class ConfigurationSubject implements Subject {
                 .toList();
         Set<String> everywhere =
                 values.stream().flatMap(other -> nodes(other.text("nodes"))).collect(Collectors.toSet());
-        // users click the odd row to correct it, so its own value must not spread
+        // users click the deviating row to correct it, so propose the most common value, not the row's own
         Row usual = values.stream()
                 .filter(other -> row.text("state").equals(ConfigurationComparison.State.DIFFERS.name()))
                 .max(Comparator.comparingLong(

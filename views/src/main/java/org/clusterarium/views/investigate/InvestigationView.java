@@ -37,10 +37,10 @@ import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** A page with what all nodes say: the answer, one table that can be sorted, filtered and saved, and details of the chosen row. */
+/** A page with the result of querying all nodes: a summary, a table that can be sorted, filtered and saved, and details of the chosen row. */
 public final class InvestigationView extends StackPane {
     private static final KeyCombination FILTER = KeyCombination.valueOf("Shortcut+F");
-    /** Shorter questions need no sign that they are under way. */
+    /** The progress notice appears only after this time, so that short queries do not show it. */
     private static final long TIMEOUT_MICROS = 300_000;
 
     private final Subject subject;
@@ -133,7 +133,7 @@ public final class InvestigationView extends StackPane {
         return button;
     }
 
-    /** What the rows must hold; empty for all rows. */
+    /** The text that rows must contain; empty for all rows. */
     public StringProperty filter() {
         return filter.textProperty();
     }
@@ -206,7 +206,7 @@ public final class InvestigationView extends StackPane {
         });
     }
 
-    /** Chart and details follow the table, which waits while the pointer is over it. */
+    /** Syncs chart and details with the table, which defers its updates while the pointer is over it. */
     private void follow() {
         Table shown = table.shown();
         plotted = shown.columns().equals(SlowLog.BY_TIME) ? shown.rows() : List.of();
@@ -228,7 +228,7 @@ public final class InvestigationView extends StackPane {
         table.scrollTo(plotted.get(dot));
     }
 
-    /** Keeps the fields while they are true: the user may be copying one. */
+    /** Shows a row's fields. They are rebuilt only if the row has changed, because the user may be copying one. */
     private void describe(Row row) {
         if (!row.cells().equals(facts.getUserData())) {
             Fields fields = new Fields();

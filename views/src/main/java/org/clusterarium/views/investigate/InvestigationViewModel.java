@@ -14,9 +14,9 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Asks all nodes the same every few seconds while its page is shown, and at once when an operation has ended. */
+/** Repeats a query on all nodes every few seconds while its page is shown, and at once when an operation has ended. */
 public final class InvestigationViewModel {
-    /** Wall time between an answer and the next question. */
+    /** Wall time between a result and the next query. */
     static final long REST_MICROS = 10_000_000;
 
     private final MomentViewModel moment;
@@ -32,8 +32,8 @@ public final class InvestigationViewModel {
      *
      * @param report the latest; empty before there is one
      * @param asOfMicros when it was made, on the clock of the deployment
-     * @param isWanted whether the user has asked for it, rather than the passing of time
-     * @param failure why the nodes could not be asked the last time
+     * @param isWanted whether the user requested it, as opposed to a periodic refresh
+     * @param failure why the last query failed
      */
     public record State(
             Optional<Report> report, long asOfMicros, boolean isAsking, boolean isWanted, Optional<String> failure) {
@@ -44,7 +44,7 @@ public final class InvestigationViewModel {
         }
     }
 
-    /** @param question what is asked; it runs on another thread */
+    /** @param question the query; it runs on another thread */
     public InvestigationViewModel(
             MomentViewModel moment, Executor windowThread, Function<Investigator, Report> question) {
         this.moment = moment;
@@ -57,7 +57,7 @@ public final class InvestigationViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Asks now. */
+    /** Runs the query now. */
     public void ask() {
         ask(true);
     }

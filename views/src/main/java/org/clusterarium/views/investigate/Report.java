@@ -10,9 +10,9 @@ import org.clusterarium.views.words.InvestigationWords.Summary;
 /**
  * What an investigation of all nodes has found, ready to be shown.
  *
- * @param tables the same by different arrangements; the first is the usual one
- * @param notes worth knowing besides
- * @param marked the rows of the first table that the answer is about
+ * @param tables the same data in different arrangements; the first is the default
+ * @param notes additional remarks
+ * @param marked the rows of the first table that the summary is about
  */
 public record Report(
         Summary summary,

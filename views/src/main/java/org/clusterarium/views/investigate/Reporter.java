@@ -53,7 +53,7 @@ public final class Reporter {
         return new Report(summary, tables, List.of(), nodes.participation(), Set.copyOf(blamed));
     }
 
-    /** @param all whether nodes with very many clients are asked too, which holds them up */
+    /** @param all whether to include nodes with very many clients, which the query stalls */
     public Report clients(Investigator nodes, boolean all) {
         ClientList list = nodes.clients(all);
         SequencedMap<Arrangement, Table> tables = new LinkedHashMap<>();

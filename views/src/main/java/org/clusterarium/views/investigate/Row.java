@@ -7,7 +7,7 @@ import org.clusterarium.views.words.InvestigationWords;
 
 /** A row that the user has chosen, with the table it is from. */
 public record Row(Table table, List<Object> cells) {
-    /** What a column says; empty if the table has none of this name. */
+    /** The text of the cell in the named column; empty if the table has no such column. */
     public String text(String column) {
         for (int i = 0; i < cells.size(); i++) {
             if (table.columns().get(i).name().equals(column)) {
@@ -18,7 +18,7 @@ public record Row(Table table, List<Object> cells) {
     }
 
     /**
-     * Gives each column that says something, as its heading and its text.
+     * Passes the heading and text of each non-empty cell to {@code fields}.
      *
      * @param first index of the column to begin with
      */

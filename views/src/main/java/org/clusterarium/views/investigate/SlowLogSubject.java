@@ -26,7 +26,7 @@ import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.Messages;
 
-/** The slow log. What users see of the arguments is chosen anew each time the page is made. */
+/** The slow log page. The choice of which command arguments are visible is reset each time the page is created. */
 public final class SlowLogSubject implements Subject {
     private static final List<Integer> PERIODS_MINUTES = List.of(0, 10, 60, 24 * 60);
     private static final int HOUR = 60;
@@ -103,7 +103,7 @@ public final class SlowLogSubject implements Subject {
             heading.setWrapText(true);
             parts.addAll(List.of(heading, details));
             KeyId chosen = new KeyId(name, 0);
-            // the page asks for the log again and again
+            // the page refreshes the log periodically; do not reopen the same key
             if (key.shown().get().filter(now -> now.key().equals(chosen)).isEmpty()) {
                 key.open(name, 0);
             }
@@ -111,7 +111,7 @@ public final class SlowLogSubject implements Subject {
         return parts;
     }
 
-    /** Empty unless the user may see keys, and the command has one. */
+    /** The key of a row; empty unless the user may see keys, and the command has one. */
     private Optional<String> keyOf(Row row) {
         if (!row.text("key").isEmpty()) {
             return Optional.of(row.text("key"));

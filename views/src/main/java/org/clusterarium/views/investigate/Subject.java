@@ -4,17 +4,21 @@ import java.util.List;
 import javafx.scene.Node;
 import org.clusterarium.model.investigate.Investigator;
 
-/** What a page is about: what it asks, its own tools, and what can be done with a row. */
+/** The topic of an investigation page: its query, its own toolbar controls, and the actions for a row. */
 public interface Subject {
-    /** Runs on another thread. */
+    /** Queries the nodes and builds the report. Runs on a background thread. */
     Report ask(Investigator nodes);
 
-    /** @param again asks anew, after the user has chosen something */
+    /**
+     * Extra controls for the toolbar.
+     *
+     * @param again repeats the query, after the user has changed an option
+     */
     default List<Node> tools(Runnable again) {
         return List.of();
     }
 
-    /** What stands below the fields of a row. */
+    /** Extra controls shown below the fields of the chosen row. */
     default List<Node> about(Row row) {
         return List.of();
     }

@@ -78,7 +78,7 @@ public final class KeyDetailsView extends VBox {
         return label;
     }
 
-    /** What was done, with the way back, or why it was not. */
+    /** Adds a note about the last change with an Undo button, or the reason why a request failed. */
     private void addNote(Shown key) {
         key.failure().map(words::problem).ifPresent(why -> getChildren().add(note(why)));
         key.made().ifPresent(made -> {

@@ -43,7 +43,7 @@ public final class KeyDetailsViewModel {
      * @param details empty while the server is asked
      * @param content empty unless the user wants to see values
      * @param made the last change
-     * @param failure why the latest wish was not fulfilled
+     * @param failure why the latest request failed
      */
     public record Shown(
             KeyId key,
@@ -65,21 +65,21 @@ public final class KeyDetailsViewModel {
     }
 
     /**
-     * A change of the user.
+     * A change that the user has applied.
      *
-     * @param key as it was called before
+     * @param key the key's name before the change
      */
     public record Made(KeyId key, KeyChange change, KeyChange.Done done) {}
 
     /**
      * A change that waits for the user's consent.
      *
-     * @param deployment as questions name it
+     * @param deployment its name as shown in confirmation prompts
      * @param undone the earlier change that it would undo
      */
     record Pending(KeyId key, KeyChange change, String deployment, Optional<Made> undone) {}
 
-    /** @param windowThread carries out what changes properties */
+    /** @param windowThread runs the property updates */
     KeyDetailsViewModel(MomentViewModel moment, Executor windowThread, KeyEdits edits) {
         this.edits = edits;
         this.moment = moment;
@@ -101,7 +101,7 @@ public final class KeyDetailsViewModel {
         return shown.getReadOnlyProperty();
     }
 
-    /** Whether the deployment has keys that can be looked at. */
+    /** Whether the deployment supports browsing keys. */
     public boolean isAvailable() {
         return desk().isPresent();
     }
@@ -230,7 +230,7 @@ public final class KeyDetailsViewModel {
                 });
     }
 
-    /** Empty while the user is asked nothing. */
+    /** The change that awaits confirmation; empty if there is none. */
     ReadOnlyObjectProperty<Optional<Pending>> pending() {
         return pending.getReadOnlyProperty();
     }
@@ -278,7 +278,7 @@ public final class KeyDetailsViewModel {
         return moment.deployment().get().flatMap(Deployment::keys);
     }
 
-    /** Only the answer to the latest question counts. */
+    /** Runs a query; its result is dropped if a newer query has started. */
     private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then) {
         int asked = ++question;
         desk().ifPresent(desk -> asking.apply(desk)

@@ -12,7 +12,7 @@ import org.clusterarium.views.key.KeyDetailsViewModel.Made;
 final class KeyEdits {
     private final Map<Object, List<Made>> byServers = new HashMap<>();
 
-    /** The newest first. The caller may change the list. A connection keeps it when it is opened again or renamed, but not when it leads elsewhere. */
+    /** A deployment's changes, the newest first; the caller may modify the list. It survives reopening or renaming the connection, but not a change of its servers. */
     List<Made> of(Deployment deployment) {
         Object servers = deployment
                 .remote()

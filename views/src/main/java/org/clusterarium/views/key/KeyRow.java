@@ -15,12 +15,12 @@ import org.clusterarium.model.keyspace.PrefixNode;
  *
  * @param name of the key, or the whole prefix
  * @param keys how many of the listed keys it stands for
- * @param bytes of memory that they take; 0 if no server has told
+ * @param bytes of memory that they take; 0 if no server has reported it
  * @param found empty for a prefix
  * @param children the largest first
  */
 record KeyRow(String name, long keys, long bytes, Optional<Match> found, List<KeyRow> children) {
-    /** Clients choose the names, and each separator in a name is a level of recursion. */
+    /** Longer names are cut: clients choose the names, and each separator in a name adds a level of recursion. */
     private static final int MAX_PREFIX_LENGTH = 200;
 
     /** The uppermost rows, the largest first. A prefix that has only one key gets no row. */

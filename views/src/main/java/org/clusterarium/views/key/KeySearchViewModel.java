@@ -11,7 +11,7 @@ import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Looks for keys by name, and shows what is found until the user has seen enough. */
+/** Searches keys by name pattern, and publishes the matches until the search ends or the user stops it. */
 public final class KeySearchViewModel {
     /** The most keys that a search lists; with more a person looks for a better pattern. */
     static final int MAX = 1_000;
@@ -24,9 +24,9 @@ public final class KeySearchViewModel {
     private volatile Optional<Progress> current = Optional.empty();
 
     /**
-     * A search.
+     * The state of a search.
      *
-     * @param seen of all keys, roughly
+     * @param seen roughly how many of all keys were scanned
      * @param failure why a server was not searched
      */
     public record State(
@@ -38,7 +38,7 @@ public final class KeySearchViewModel {
             boolean isStopped,
             Optional<Throwable> failure) {}
 
-    /** @param windowThread carries out what changes properties */
+    /** @param windowThread runs the property updates */
     public KeySearchViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
@@ -49,7 +49,7 @@ public final class KeySearchViewModel {
         });
     }
 
-    /** The key that the user has chosen among them, or found elsewhere. */
+    /** The details of the key that the user has chosen, in the results or elsewhere. */
     public KeyDetailsViewModel chosen() {
         return chosen;
     }
@@ -64,7 +64,7 @@ public final class KeySearchViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Finds keys with such names, at a pace that clients do not notice. */
+    /** Finds keys that match a pattern, at a pace that clients do not notice. */
     public void find(String pattern) {
         search(new KeySearch(
                 pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MAX, KeySearch.GENTLE, true));
@@ -82,7 +82,7 @@ public final class KeySearchViewModel {
         search(new KeySearch("*", OptionalInt.of(slot), 0, MAX, KeySearch.GENTLE, true));
     }
 
-    /** Ends the search before this one. */
+    /** Starts a search, which ends the previous one. */
     private void search(KeySearch search) {
         moment.deployment().get().flatMap(Deployment::keys).ifPresent(desk -> {
             Progress progress = new Progress(search);
@@ -93,7 +93,7 @@ public final class KeySearchViewModel {
         });
     }
 
-    /** Keeps what was found. */
+    /** Stops the search and keeps what was found. */
     public void stop() {
         current.ifPresent(progress -> progress.isStopped = true);
     }
@@ -135,7 +135,7 @@ public final class KeySearchViewModel {
             }
         }
 
-        /** Many masters answer many times a second: the window takes the newest state when it has time. */
+        /** Publishes the newest state. Many masters reply many times a second, so updates are coalesced until the window has time. */
         private void show() {
             Optional<State> now;
             synchronized (this) {

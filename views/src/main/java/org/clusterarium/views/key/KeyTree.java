@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Keys by their prefixes, with type, size and expiry. The user can sort by every column. Ctrl+C copies the chosen name. */
 final class KeyTree extends TreeTableView<KeyRow> {
     private static final KeyCombination COPY = KeyCombination.valueOf("Shortcut+C");
-    /** So few keys fit on the page, so all prefixes are open. */
+    /** Up to this many keys fit on the page, so all prefixes are expanded. */
     private static final int MAX_UNFOLDED_KEYS = 12;
 
     private static final Comparator<KeyRow> BY_SIZE = Comparator.comparingLong(KeyRow::bytes);
@@ -115,7 +115,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
         getColumns().add(column);
     }
 
-    /** Open prefixes stay open, and the chosen row stays chosen. */
+    /** Shows these keys. Expanded prefixes stay expanded, and the selected row stays selected. */
     void show(List<Match> keys) {
         Optional<String> before = chosen().map(KeyRow::name);
         List<KeyRow> rows = KeyRow.tree(keys);

@@ -139,7 +139,7 @@ public final class KeysView extends StackPane {
                 words.found(now.search(), now.found().size(), now.seen(), now.all(), !now.isStopped());
         page.say(summary.answer(), now.isRunning() ? texts.get("searching", summary.detail()) : summary.detail());
         page.note(now.failure().map(words::problem).stream().toList());
-        // a long search tells its progress many times a second, and finds nothing new
+        // a long search reports progress many times a second without finding anything new
         if (!now.found().equals(listed)) {
             listed = now.found();
             tree.show(listed);

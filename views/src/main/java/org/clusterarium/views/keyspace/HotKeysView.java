@@ -41,7 +41,7 @@ public final class HotKeysView extends StackPane {
     private final Subscription updates;
     private boolean isPermitted;
 
-    /** @param details of a row */
+    /** @param details builds the details of a row */
     public HotKeysView(HotKeysViewModel viewModel, Locale language, RowDetails details) {
         this.viewModel = viewModel;
         texts = Messages.of(HotKeysView.class, "Keyspace", language);
@@ -142,7 +142,7 @@ public final class HotKeysView extends StackPane {
         return report.tables().firstEntry().getValue();
     }
 
-    /** The last result, unless it was found in another way than the user wants now. */
+    /** The last result; empty if the user now wants to see clients and it was not made with MONITOR. */
     private Optional<Report> fitting() {
         return viewModel
                 .state()

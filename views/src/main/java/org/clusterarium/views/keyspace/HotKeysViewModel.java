@@ -17,7 +17,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.investigate.Report;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** The search for hot keys. It costs the servers time, so the user first learns in which way they would be found. */
+/** The search for hot keys. It puts load on the servers, so the user first sees which method it would use. */
 public final class HotKeysViewModel {
     /** How long servers are watched. */
     public static final int SECONDS = 5;
@@ -30,16 +30,16 @@ public final class HotKeysViewModel {
     private AtomicBoolean isStopped = new AtomicBoolean();
 
     /**
-     * What is known.
+     * The state of the search.
      *
-     * @param way that costs the servers least; empty before they were asked
-     * @param failure why the servers could not be asked the last time
+     * @param way the method that costs the servers least; empty before they were asked
+     * @param failure why the last query failed
      */
     public record State(Optional<Method> way, Optional<Report> report, boolean isSearching, Optional<String> failure) {
         static final State NOTHING = new State(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
-    /** @param question searches; it runs on another thread */
+    /** @param question runs the search, on another thread */
     public HotKeysViewModel(
             MomentViewModel moment, Executor windowThread, BiFunction<Investigator, HotKeySearch, Report> question) {
         this.moment = moment;
@@ -56,12 +56,12 @@ public final class HotKeysViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Whether the connection may cost the servers time. */
+    /** Whether the connection's mode allows the search, which puts load on the servers. */
     public boolean isPermitted() {
         return moment.mode() != ConnectionMode.OBSERVE;
     }
 
-    /** Asks once in which way the keys would be found. This costs nothing. */
+    /** Asks the servers once which search method they support. This costs nothing. */
     public void prepare() {
         if (state.get().way().isPresent()) {
             return;
@@ -80,7 +80,7 @@ public final class HotKeysViewModel {
                         })));
     }
 
-    /** Begins, because the user knows what it costs. */
+    /** Starts the search; the user has already seen what it costs. */
     public void search(Method way) {
         moment.inspection().ifPresent(port -> {
             AtomicBoolean own = new AtomicBoolean();

@@ -61,8 +61,8 @@ public final class KeySpaceView extends StackPane {
     /**
      * Makes the page.
      *
-     * @param openFiles lets the user choose files; empty while there is no way
-     * @param details of a row
+     * @param openFiles lets the user choose files; empty while that is not possible
+     * @param details builds the details of a row
      */
     public KeySpaceView(
             KeySpaceViewModel viewModel, Locale language, Supplier<Optional<Runnable>> openFiles, RowDetails details) {
@@ -148,7 +148,7 @@ public final class KeySpaceView extends StackPane {
                         failure -> page.note(List.of(new ReasonWords(texts.locale(), NodeId::shortForm).of(failure))));
     }
 
-    /** Details of another deployment could lead to a plan for it. */
+    /** Clears the page. Leftover details of another deployment could lead to a plan for it. */
     private void clear() {
         body.getChildren().clear();
         page.closeDetails();
@@ -233,7 +233,7 @@ public final class KeySpaceView extends StackPane {
                     "slot", report.slots().stream().sorted(KeyGroup.BY_MEMORY).toList());
         }
 
-        /** What prefixes have more or less than before. */
+        /** The change in keys and memory per prefix between two reports. */
         static Table growth(KeyReport before, KeyReport now) {
             return groups("prefix", now.prefixGrowth(before));
         }

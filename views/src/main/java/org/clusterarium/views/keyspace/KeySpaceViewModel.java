@@ -12,7 +12,7 @@ import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.jspecify.annotations.Nullable;
 
-/** What takes the memory of the deployment: read when the user asks for it, and compared with what was read before. */
+/** Analyses which keys use the deployment's memory. The keys are read on request and compared with the previous reading. */
 public final class KeySpaceViewModel {
     private final MomentViewModel moment;
     private final Executor windowThread;
@@ -20,13 +20,13 @@ public final class KeySpaceViewModel {
     private @Nullable Reading reading;
 
     /**
-     * What is known.
+     * The state of the analysis.
      *
-     * @param keys that were read last
-     * @param isOfFiles whether they are from files. The deployment may have other keys of the same names.
-     * @param before what the reading before that has found, if there was one of the same servers
-     * @param isReading whether more are being read
-     * @param failure why the last reading found nothing
+     * @param keys the result of the last reading
+     * @param isOfFiles whether the keys come from files. The deployment may have other keys of the same names.
+     * @param before the result of the previous reading, if there was one of the same servers
+     * @param isReading whether a reading is in progress
+     * @param failure why the last reading failed
      */
     public record State(
             Optional<KeyInventory> keys,
@@ -55,7 +55,7 @@ public final class KeySpaceViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /** Begins to read; what was read before stays until then. */
+    /** Starts reading the keys; the previous result stays until the new one arrives. */
     public void read(KeyOrigin origin) {
         moment.inspection().ifPresent(port -> {
             cancel();
@@ -91,7 +91,7 @@ public final class KeySpaceViewModel {
         }
     }
 
-    /** Where the reading is; empty before it has begun. */
+    /** The progress of the reading; empty before it has begun. */
     public Optional<ReadingProgress.Place> place() {
         return Optional.ofNullable(reading).map(now -> now.place);
     }

@@ -13,7 +13,7 @@ import org.clusterarium.views.words.Messages;
 import org.controlsfx.control.BreadCrumbBar;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** A map of prefixes, with the way from all keys to the prefix that is shown. */
+/** A treemap of key prefixes, with breadcrumbs from all keys to the prefix that is shown. */
 final class PrefixPane extends VBox {
     private final KeySpaceWords words;
     private final Messages texts;

@@ -15,7 +15,7 @@ import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeySpaceWords;
 import org.clusterarium.views.words.Messages;
 
-/** What stands in the right column about a row: its figures, the key itself, and the way to a plan for its slot. */
+/** Builds the details column for a row: its figures, the key itself, and controls that plan a change for its slot. */
 public final class RowDetails {
     private final KeyDetailsViewModel key;
     private final KeyDetailsView keyView;
@@ -25,10 +25,8 @@ public final class RowDetails {
     private final KeySpaceWords words;
 
     /**
-     * Makes no details yet.
-     *
      * @param key describes the key of the chosen row
-     * @param aboutSlot what can be done about the slot of a row
+     * @param aboutSlot creates the controls for the slot of a row
      */
     public RowDetails(KeyDetailsViewModel key, Function<Row, List<Node>> aboutSlot, Locale language) {
         this.key = key;
@@ -47,7 +45,7 @@ public final class RowDetails {
      */
     VBox of(Row row, List<LargeKey> inside, boolean isOfFile) {
         String name = key.isAvailable() && !isOfFile ? row.text("key") : "";
-        // the server knows the type and size of its key better
+        // skip the row's own fields: the server has the key's current type and size
         boolean isTold = !name.isEmpty() && !row.text("type").isEmpty();
         Fields fields = new Fields();
         if (!isTold) {

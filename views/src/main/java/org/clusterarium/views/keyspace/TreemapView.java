@@ -22,9 +22,9 @@ import org.clusterarium.views.words.KeySpaceWords;
 
 /** Prefixes as rectangles, each as large as the memory of its keys. A click or Enter goes into one, Backspace goes back, arrow keys choose. */
 final class TreemapView extends StackPane {
-    /** The strength of the colour that tells a prefix from its neighbours; text stays readable on it. */
+    /** The strength of the tint that distinguishes a prefix from its neighbours; text stays readable on it. */
     private static final double TINT = 0.26;
-    /** What is inside a rectangle is only drawn if it is larger, in pixels at 100 % zoom. */
+    /** Nested prefixes are drawn only in rectangles larger than this, in pixels at 100 % zoom. */
     private static final double ROOM_FOR_INNER = 70;
 
     private static final double HEAD = 38;
@@ -39,10 +39,10 @@ final class TreemapView extends StackPane {
     private Optional<Rectangle2D> drawn = Optional.empty();
 
     /**
-     * An empty map.
+     * Creates an empty map.
      *
-     * @param open a prefix that the user wants to see from inside, or one without longer ones
-     * @param back to the shorter prefix
+     * @param open called with the prefix that the user opens, even if it has no children
+     * @param back returns to the parent prefix
      */
     TreemapView(KeySpaceWords words, Consumer<PrefixNode> open, Runnable back) {
         this.words = words;
@@ -251,7 +251,7 @@ final class TreemapView extends StackPane {
             return squares.parts;
         }
 
-        /** How far from a square the longest part of a row along the shorter side would be: 1 is a square. */
+        /** The worst aspect ratio among the parts of a row laid along the shorter side; 1 is a square. */
         private double worst(double area, double largest, double smallest) {
             double side = Math.min(width, height);
             double ofLargest = side * side * largest / (area * area);

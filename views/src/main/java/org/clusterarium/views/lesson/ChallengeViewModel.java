@@ -21,12 +21,12 @@ public final class ChallengeViewModel {
     private List<Object> placement = List.of();
     private Optional<Challenge.Verdict> verdict = Optional.empty();
     private boolean isChecking;
-    /** Grows with each move: a verdict about earlier moves says nothing. */
+    /** Incremented with each move and check, so that a verdict about earlier moves is dropped. */
     private int turn;
 
     /**
      * @param sinceMicros when the challenge began, on the clock of the lab
-     * @param changed told when there is something else to show
+     * @param changed called when the view must be updated
      */
     ChallengeViewModel(Challenge challenge, Deployment lab, long sinceMicros, Runnable changed) {
         this.challenge = challenge;
@@ -48,7 +48,7 @@ public final class ChallengeViewModel {
         return moves;
     }
 
-    /** Empty until the moves so far were checked. */
+    /** The simulator's verdict; empty until the current moves have been checked. */
     public Optional<Challenge.Verdict> verdict() {
         return verdict;
     }
@@ -74,7 +74,7 @@ public final class ChallengeViewModel {
         }
     }
 
-    /** @param failed told why the challenge cannot be judged, on the window's thread */
+    /** @param failed called on the window's thread if the challenge cannot be judged */
     void check(Challenge.Judge judge, Executor windowThread, Consumer<Throwable> failed) {
         look();
         int asked = ++turn;

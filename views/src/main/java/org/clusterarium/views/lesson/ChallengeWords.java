@@ -42,7 +42,7 @@ public final class ChallengeWords {
                 .collect(Collectors.joining(" · "));
     }
 
-    /** Whether it is solved, and then why. */
+    /** A verdict as sentences: whether the challenge is solved, and then why. */
     public List<String> verdict(Verdict verdict, NodeNames names) {
         String missed = texts.get("challenge.missed");
         return switch (verdict) {

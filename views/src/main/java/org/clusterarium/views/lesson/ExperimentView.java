@@ -21,7 +21,7 @@ import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 
-/** The page of experiments: what can be done with a text, the text, and what came of it. */
+/** The experiment page: buttons, an editor for the experiment's steps, and its result. */
 public final class ExperimentView extends VBox {
     private final KeyCombination suggestKey = KeyCombination.valueOf(Keys.choose("Ctrl+Space", "Shortcut+I"));
     private final ExperimentViewModel viewModel;
@@ -36,8 +36,8 @@ public final class ExperimentView extends VBox {
 
     /**
      * @param texts of the bundle {@code Lesson}
-     * @param open chooses a file and opens it; empty where there is no way
-     * @param save the same for saving
+     * @param open chooses a file and opens it; empty where files are not available
+     * @param save chooses a file and saves to it; empty where files are not available
      */
     public ExperimentView(
             ExperimentViewModel viewModel, Messages texts, Optional<Runnable> open, Optional<Runnable> save) {

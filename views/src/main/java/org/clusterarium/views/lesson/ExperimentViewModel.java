@@ -21,7 +21,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** An experiment as text: written by hand or taken from what was done, and carried out on the lab that is shown. Needs no toolkit. */
+/** An experiment as text: written by hand or generated from the actions so far, and carried out on the lab that is shown. Needs no toolkit. */
 public final class ExperimentViewModel {
     private static final long REFRESH_MICROS = 100_000;
 
@@ -101,13 +101,13 @@ public final class ExperimentViewModel {
         }
     }
 
-    /** Does no further step; what was done stays. */
+    /** Stops the experiment; completed steps are not undone. */
     public void stop() {
         driver = Optional.empty();
         line.set(0);
     }
 
-    /** What it has led to; empty before it is over. */
+    /** The experiment's result; empty until it has finished. */
     public Optional<ExperimentRun.Result> result() {
         return driver.filter(one -> one.run().isDone()).map(ExperimentDriver::result);
     }
@@ -117,7 +117,7 @@ public final class ExperimentViewModel {
         return driver.map(one -> one.run().typed()).orElse(List.of());
     }
 
-    /** Takes what was done to the lab so far in place of the text. */
+    /** Replaces the text with the steps that were done to the lab so far. */
     public void takeDown() {
         moment.deployment()
                 .get()
@@ -151,7 +151,7 @@ public final class ExperimentViewModel {
         stop();
     }
 
-    /** Where a step stands, counted from 1. */
+    /** The line number of a step, from 1. */
     private int lineOf(int step) {
         List<String> lines = text.get().lines().toList();
         int steps = 0;

@@ -16,7 +16,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** What an experiment waits for and what it led to: the same words in the window, in handouts and in web pages. Needs no toolkit. */
 public final class ExperimentWords {
-    /** A shorter outage would be told as 0.0 s. The number of refused writes says more. */
+    /** A shorter outage would be shown as 0.0 s. The number of refused writes says more. */
     private static final long SHORTEST_OUTAGE_MICROS = 50_000;
 
     private final Messages texts;
@@ -27,7 +27,7 @@ public final class ExperimentWords {
         quantities = new Quantities(language);
     }
 
-    /** The first sentence is a heading. */
+    /** An experiment's result as sentences; the first is a heading. */
     public List<String> outcome(ExperimentRun.Result result) {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get("happened"));

@@ -7,7 +7,7 @@ import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.views.words.Messages;
 
-/** A lesson as one HTML file for those who were there: all pages, the right answers, what the experiments led to, and a picture. */
+/** A lesson as one HTML file for the participants: all pages, the right answers, the results of the experiments, and a picture. */
 final class Handout {
     private static final String STYLE =
             "body{font:16px/1.5 sans-serif;max-width:46em;margin:2em auto;padding:0 1em;color:#1f2328}"
@@ -71,10 +71,10 @@ final class Handout {
                 html.append("</ul>\n");
             }
             case Lesson.Goal goal -> {
-                // the text before it tells the goal
+                // the text before it states the goal
             }
             case Lesson.Trial trial -> {
-                // what it led to is told below it
+                // its result is written below the page's blocks
             }
         }
     }

@@ -10,10 +10,10 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 
 /**
- * What a class goes through page by page: an explanation, a question, an experiment that answers it, and why.
+ * A lesson that a class goes through page by page: an explanation, a question, an experiment that answers it, and the reason.
  *
- * @param minutes that it takes
- * @param lab on which the experiments are made
+ * @param minutes how long it takes
+ * @param lab the lab on which the experiments run
  */
 public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
     public Lesson {
@@ -55,7 +55,7 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
 
     /** @param markdown a paragraph, a list, or something to type */
     public record Prose(Node markdown) implements Block {
-        /** Safe to put into a page: it has no scripts, and loads nothing. */
+        /** The prose as HTML. It is safe to embed: it has no scripts, and loads nothing. */
         public String html() {
             return ProseHtml.of(markdown);
         }
@@ -82,9 +82,17 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
 
     public record Choice(String text, boolean isRight) {}
 
-    /** @param text its lines, as they stand in the lesson */
+    /**
+     * An experiment on a page.
+     *
+     * @param text its source lines in the lesson
+     */
     public record Trial(Experiment experiment, String text) implements Block {}
 
-    /** @param text its lines, as they stand in the lesson */
+    /**
+     * A challenge on a page.
+     *
+     * @param text its source lines in the lesson
+     */
     public record Goal(Challenge challenge, String text) implements Block {}
 }

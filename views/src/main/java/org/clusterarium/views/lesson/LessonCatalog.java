@@ -44,7 +44,7 @@ public final class LessonCatalog {
             this.ids = List.of(ids);
         }
 
-        /** Its name for people. */
+        /** The chapter's localized title. */
         public String title(Locale language) {
             return Messages.of(Lesson.class, "Lesson", language).get("chapter." + name());
         }
@@ -59,7 +59,7 @@ public final class LessonCatalog {
             .flatMap(chapter -> chapter.ids().stream())
             .toList();
 
-    /** Each is read once: the list of deployments names all of them whenever it changes. */
+    /** Caches the parsed lessons: the deployment menu lists all of them whenever it changes. */
     private static final Map<String, Lesson> READ = new ConcurrentHashMap<>();
 
     private LessonCatalog() {}

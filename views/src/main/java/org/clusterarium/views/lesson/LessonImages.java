@@ -8,13 +8,13 @@ public interface LessonImages {
     /** The most bytes of one image, and of all images of a lesson together. */
     int MAX_BYTES = 10 << 20;
 
-    /** The images of a lesson that is no file: there are none. */
+    /** The images of a lesson that was not loaded from a file: there are none. */
     LessonImages NONE = name -> {
         throw new IOException("this lesson has no folder");
     };
 
     /**
-     * The content of a file; of a longer one than {@link #MAX_BYTES}, one byte more than that.
+     * Reads a file, but at most {@link #MAX_BYTES} plus one byte, so that the caller can detect an oversized one.
      *
      * @param name untrusted; relative to the folder of the lesson
      * @throws IOException with the reason, if it is not in that folder or cannot be read

@@ -232,7 +232,7 @@ public final class LessonReader {
         return Integer.parseInt(value);
     }
 
-    /** Formulas stay as they were written. */
+    /** The plain text of a Markdown node. Formulas stay as they were written. */
     static String plain(Node node) {
         StringBuilder text = new StringBuilder();
         node.accept(new AbstractVisitor() {
@@ -256,7 +256,7 @@ public final class LessonReader {
         return text.toString();
     }
 
-    /** Turns the images of one lesson into data addresses. The window, handouts and web pages then never load anything. */
+    /** Turns the images of one lesson into data URIs. The window, handouts and web pages then never load anything. */
     static final class ImageEmbedder {
         private static final List<String> FORMATS = List.of("png", "jpeg", "gif");
         /** A small file can unpack to gigabytes. */
@@ -289,7 +289,7 @@ public final class LessonReader {
             }
         }
 
-        /** By its content, so that no other file can leave the folder inside a handout. */
+        /** Detects the format from the content, so that a file that is not an image cannot leak into a handout. */
         private String format(byte[] content) throws IOException {
             try (ImageInputStream in = new MemoryCacheImageInputStream(new ByteArrayInputStream(content))) {
                 Iterator<ImageReader> readers = ImageIO.getImageReaders(in);
@@ -300,7 +300,7 @@ public final class LessonReader {
                 }
                 try {
                     reader.setInput(in);
-                    // the window keeps each frame of a moving picture at the size of the whole
+                    // the window keeps each frame of an animation at the full size
                     pixels += size(reader, content, format) * reader.getNumImages(true);
                 } catch (IndexOutOfBoundsException empty) {
                     throw new IOException("the file is damaged", empty);

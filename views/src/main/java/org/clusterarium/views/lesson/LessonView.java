@@ -70,7 +70,7 @@ public final class LessonView extends VBox {
         waited.setId("lesson-waited");
         waited.getStyleClass().add("lesson-text");
         waited.setMinWidth(USE_PREF_SIZE);
-        // the page is not made anew for this, or a click on Skip could get lost
+        // bound instead of rebuilding the page, or a click on Skip could get lost
         waited.textProperty().bind(viewModel.waited().map(seconds -> texts.get("waited", seconds)));
         problem.setId("lesson-problem");
         problem.getStyleClass().add("lesson-problem");
@@ -168,7 +168,7 @@ public final class LessonView extends VBox {
         scroll.setContent(blocks);
     }
 
-    /** What follows an experiment may give the answer away, so it appears when that is over. */
+    /** The blocks to show. On a page with a question, those after the experiment could reveal the answer, so they appear when it is over. */
     private List<Lesson.Block> shown(Page page) {
         List<Lesson.Block> blocks = page.blocks();
         boolean asks = blocks.stream().anyMatch(Lesson.Question.class::isInstance);
@@ -227,7 +227,7 @@ public final class LessonView extends VBox {
         return row;
     }
 
-    /** A teacher counts the hands of sixty pupils, and types the number. */
+    /** A field for the number of votes, so that a teacher can count the hands of sixty pupils and type the total. */
     private TextField count(Choice choice, int index) {
         int votes = viewModel.votes(choice);
         TextField count = new TextField(votes == 0 ? "" : Integer.toString(votes));
@@ -279,7 +279,7 @@ public final class LessonView extends VBox {
 
     private HBox start(Experiment experiment) {
         Button begin = button("begin", () -> {
-            // this button goes away; from the next one the space bar would not pause
+            // this button disappears; if the next one got the focus, the space bar would not pause
             requestFocus();
             viewModel.begin(experiment);
         });
@@ -295,7 +295,7 @@ public final class LessonView extends VBox {
                         <= scroll.localToScene(scroll.getLayoutBounds()).getMaxY();
     }
 
-    /** What a running experiment waits for, and a way on if that never comes. */
+    /** Shows what a running experiment waits for, with a Skip button in case that never happens. */
     private HBox waiting(Experiment experiment, ExperimentRun run) {
         Label label = line(new ExperimentWords(texts.locale()).waiting(run));
         label.setMaxWidth(Double.MAX_VALUE);

@@ -47,7 +47,7 @@ public final class LessonViewModel {
     private final ReadOnlyBooleanWrapper beside = new ReadOnlyBooleanWrapper();
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    /** Grows whenever there is something else to show. */
+    /** Incremented whenever the view must be updated. */
     private final IntegerProperty news = new SimpleIntegerProperty();
 
     private final IntegerProperty waited = new SimpleIntegerProperty();
@@ -70,7 +70,7 @@ public final class LessonViewModel {
         moment.deployment().subscribe(this::shown);
     }
 
-    /** Who judges challenges. */
+    /** Sets the judge of challenges. */
     public void setJudge(Challenge.Judge simulator) {
         judge = Optional.of(simulator);
     }
@@ -80,12 +80,12 @@ public final class LessonViewModel {
         return lesson.getReadOnlyProperty();
     }
 
-    /** Whether a lesson is given beside what is shown: not while another deployment than its lab is. */
+    /** Whether the lesson is shown beside the current deployment; false while a deployment other than its lab is shown. */
     public ReadOnlyBooleanProperty isBeside() {
         return beside.getReadOnlyProperty();
     }
 
-    /** 0 for the first. */
+    /** The index of the current page, from 0. */
     public ReadOnlyIntegerProperty page() {
         return page.getReadOnlyProperty();
     }
@@ -125,7 +125,7 @@ public final class LessonViewModel {
         }
     }
 
-    /** Goes on in another language. Answers, experiments and the lab stay. */
+    /** Switches the lesson to another language. Answers, experiments and the lab stay. */
     public void speak(Locale language) {
         lesson.get()
                 .ifPresent(given -> LessonCatalog.translated(given, language)
@@ -147,7 +147,7 @@ public final class LessonViewModel {
         from.experiment().map(runs::get).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
     }
 
-    /** Tells what is wrong in the file of the lesson; what was shown stays. */
+    /** Shows an error, such as a mistake in the lesson's file; the current page stays. */
     public void tell(String text) {
         problem.set(text);
         changed();
@@ -173,7 +173,7 @@ public final class LessonViewModel {
         problem.set("");
     }
 
-    /** Begins the lesson anew with a new lab; the answers stay. */
+    /** Restarts the lesson with a new lab; the answers stay. */
     public void startAgain() {
         endLab();
         runs.clear();
@@ -188,7 +188,7 @@ public final class LessonViewModel {
         return runs.values().stream().anyMatch(driver -> !isOver(driver.run()));
     }
 
-    /** Whether the class has seen its end. The picture of an election is some seconds behind the lab. */
+    /** Whether the class has seen the end of a run. The picture of an election is some seconds behind the lab. */
     boolean isOver(ExperimentRun run) {
         return run.isDone()
                 && !(moment.live().get()
@@ -208,7 +208,7 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** When a lab ends, the window shows another open one. The start waits for that, or the lesson would take that lab for its own. */
+    /** Starts the lab in a later task. When a lab ends, the window first switches to another open one, which the lesson must not mistake for its own. */
     private void startLab() {
         windowThread.execute(() -> lesson.get()
                 .ifPresent(given -> labs.getValue().ifPresent(port -> {
@@ -243,12 +243,12 @@ public final class LessonViewModel {
         beside.set(lesson.get().isPresent() && !isAway);
     }
 
-    /** A user may have ended it. */
+    /** Whether a lab is still open; the user may have ended it. */
     private boolean isOpen(Deployment own) {
         return labs.getValue().filter(port -> port.canEnd(own)).isPresent();
     }
 
-    /** Whether the lab is there, so that something can be done. */
+    /** Whether the lesson's lab has started, so that experiments can run. */
     public boolean isReady() {
         return lab.isPresent();
     }
@@ -264,7 +264,7 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** The number of votes that the teacher is typing. The page is not made anew, so that the field keeps the focus. */
+    /** Sets the number of votes that the teacher is typing. The page is not rebuilt, so that the field keeps the focus. */
     void count(Choice choice, int all) {
         votes.put(choice, all);
     }
@@ -277,7 +277,7 @@ public final class LessonViewModel {
                 : current().choices().stream().anyMatch(choice -> votes(choice) > 0);
     }
 
-    /** Whether a question is open, so that nothing may tell its answer yet. */
+    /** Whether a question is open, so that nothing may reveal its answer yet. */
     public boolean isAsking() {
         return beside.get() && !current().choices().isEmpty() && !isRevealed();
     }
@@ -336,7 +336,7 @@ public final class LessonViewModel {
         }
     }
 
-    /** An experiment that was begun. */
+    /** The run of an experiment; empty if it has not begun. */
     public Optional<ExperimentRun> run(Experiment experiment) {
         return Optional.ofNullable(runs.get(experiment)).map(ExperimentDriver::run);
     }
@@ -392,7 +392,7 @@ public final class LessonViewModel {
         });
     }
 
-    /** Makes an experiment. */
+    /** Starts an experiment. */
     public void begin(Experiment experiment) {
         lab.ifPresent(own -> {
             if (moment.deployment().get().filter(own::equals).isPresent()) {
@@ -448,11 +448,11 @@ public final class LessonViewModel {
                 .filter(experiment -> run(experiment).isEmpty());
     }
 
-    /** What was done stays; the experiment can be made again. */
+    /** Abandons a failed experiment. Completed steps stay, and it can be started again. */
     private void giveUp(Experiment experiment, Throwable failure) {
         ExperimentDriver failed = runs.remove(experiment);
         if (failed != null) {
-            // it is there in both languages
+            // after a change of language it is stored under both languages
             runs.values().removeIf(other -> other == failed);
             tell(Failures.message(failure));
         }

@@ -35,7 +35,7 @@ import org.commonmark.node.StrongEmphasis;
 /** Markdown as controls: paragraphs, lists, tables, images, formulas, and commands to type. */
 final class ProseView extends VBox {
     private static final String TEXT = "lesson-text";
-    /** A page is drawn anew with each vote. On the window's thread. */
+    /** Caches decoded images, because a page is rebuilt with each vote. Window's thread only. */
     private static final Map<org.commonmark.node.Image, Image> DECODED = new WeakHashMap<>();
 
     ProseView(Node node) {
@@ -96,7 +96,7 @@ final class ProseView extends VBox {
         return flow;
     }
 
-    /** Each piece of text with the styles of what it stands in. */
+    /** Adds each piece of text with the styles of its enclosing elements. */
     private static final class Styling extends AbstractVisitor {
         private final TextFlow flow;
         private final Deque<String> styles = new ArrayDeque<>();

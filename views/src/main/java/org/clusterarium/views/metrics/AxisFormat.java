@@ -18,7 +18,7 @@ final class AxisFormat extends NumberFormat {
         this.words = words;
     }
 
-    /** Round marks for an axis of bytes: KiB and MiB are no powers of ten. */
+    /** Round ticks for an axis of bytes: KiB and MiB are not powers of ten. */
     static TickUnitSource byteMarks() {
         TickUnits marks = new TickUnits();
         for (int power = 0; power < Long.SIZE - 1; power++) {

@@ -13,7 +13,7 @@ import org.jfree.chart.renderer.xy.XYBarRenderer;
 import org.jfree.data.xy.DefaultXYDataset;
 import org.jfree.data.xy.XYBarDataset;
 
-/** How many runs took how long: a bar for each stretch of seconds, which can be clicked. */
+/** A histogram of run durations, with a clickable bar for each interval of seconds. */
 public final class BarsChart extends ChartPane {
     private static final double MICROS_PER_SECOND = 1e6;
     private static final double GAP = 0.12;

@@ -15,7 +15,7 @@ class ChartPane extends Region {
     final JFreeChart chart = new JFreeChart(null, null, new XYPlot(), false);
     private final ChartCanvas canvas = new ChartCanvas(chart);
 
-    /** Says what the chart draws; call it once. */
+    /** Sets the chart's dataset, axes and renderer; call it once. */
     final void plot(XYDataset figures, ValueAxis x, ValueAxis y, XYItemRenderer renderer) {
         XYPlot plot = chart.getXYPlot();
         plot.setDomainAxis(x);
@@ -27,7 +27,7 @@ class ChartPane extends Region {
         getChildren().add(canvas);
     }
 
-    /** Takes the colours of the theme again. */
+    /** Applies the theme's colours and font. */
     final void dress(ChartTheme theme) {
         // FXGraphics2D forgets font and fill whenever it restores a clip, and then believes that they are still set
         canvas.getGraphicsContext2D().setFont(theme.canvasFont());

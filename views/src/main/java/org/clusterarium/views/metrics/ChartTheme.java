@@ -13,7 +13,7 @@ import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleInsets;
 
-/** Dresses a chart in the colours and the font size of the window. */
+/** Applies the window's colours and font size to a chart. */
 final class ChartTheme {
     private static final double FONT_EM = 0.85;
     private static final float LINE_WIDTH = 1.8f;
@@ -55,7 +55,7 @@ final class ChartTheme {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND);
     }
 
-    /** The stroke of the line that lies above the others: those behind it are seen through its gaps where they run together. */
+    /** A dashed stroke for the topmost line, so that lines behind it stay visible where they overlap. */
     BasicStroke upperLine() {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {7, 5}, 0);
     }

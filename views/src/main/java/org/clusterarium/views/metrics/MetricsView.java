@@ -162,7 +162,7 @@ public final class MetricsView extends StackPane {
             }
         }
 
-        /** Takes the colours of the theme again. */
+        /** Rebuilds the legend in the theme's current colours. */
         void dress() {
             getChildren().setAll(shown.stream().map(this::entry).toList());
         }

@@ -19,11 +19,11 @@ import org.clusterarium.model.trace.TrafficCount;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Figures of the last minute around the moment shown; gathered anew four times per second at most. */
+/** Figures of the last minute around the moment shown; recomputed at most four times per second. */
 public final class MetricsViewModel {
     static final long SPAN_MICROS = 60_000_000;
 
-    /** A young timeline is stretched to the width of the charts, down to this. */
+    /** The shortest time span of the charts. A timeline under a minute long is stretched to their width, down to this span. */
     static final long SHORTEST_MICROS = 10_000_000;
 
     private static final long GATHER_EVERY_MICROS = 250_000;

@@ -30,7 +30,7 @@ final class TimeChart extends ChartPane {
     /** A line: its name in the legend, its colour and its points. */
     record Line(String name, java.awt.Color colour, List<Point> points) {}
 
-    /** @param marks of the axis of values */
+    /** @param marks the tick units of the value axis */
     TimeChart(ChartTheme theme, Locale locale, NumberFormat units, TickUnitSource marks) {
         this.theme = theme;
         getStyleClass().add("time-chart");

@@ -9,9 +9,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.control.LatestRequest;
 
-/** What the page waits for, one thing at a time, and why the last one failed. Belongs to the window's thread. */
+/** Tracks the one asynchronous task that the migration page waits for, and why the last one failed. Belongs to the window's thread. */
 final class Awaited {
-    /** Only a look can be cancelled, because it changes nothing. */
+    /** The kind of task. Only {@code LOOK}, which inspects both sides, can be cancelled, because it changes nothing. */
     enum Work {
         NONE,
         LOOK,
@@ -41,7 +41,7 @@ final class Awaited {
         return problem.getReadOnlyProperty();
     }
 
-    /** Drops the result if the page waits for something else by then. */
+    /** Waits for a task. Its result is dropped if the page waits for another task by then. */
     <T> void await(Work kind, CompletionStage<T> result, Consumer<T> then, Consumer<Throwable> otherwise) {
         clear();
         work.set(kind);
@@ -58,7 +58,7 @@ final class Awaited {
                 });
     }
 
-    /** Hands over the result or the failure of work that goes on beside the user's. Both run on the window's thread. */
+    /** Handles the result or failure of a background task without blocking the page. Both callbacks run on the window's thread. */
     <T> void whenDone(CompletionStage<T> result, Consumer<T> then, Consumer<Throwable> otherwise) {
         result.whenCompleteAsync(
                 (value, failure) -> {

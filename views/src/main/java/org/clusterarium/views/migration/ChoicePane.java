@@ -26,7 +26,7 @@ final class ChoicePane extends VBox {
     private final MigrationViewModel model;
     private final PageParts parts;
 
-    /** @param activity tells what the page waits for */
+    /** @param activity shows what the page waits for */
     ChoicePane(MigrationViewModel model, PageParts parts, Node activity, Runnable connectNew) {
         this.model = model;
         this.parts = parts;

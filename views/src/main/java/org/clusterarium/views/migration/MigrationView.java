@@ -92,7 +92,7 @@ public final class MigrationView extends ScrollPane {
         takeFocus();
     }
 
-    /** What the page waits for, or why that failed. */
+    /** Builds the progress row: what the page waits for, or why that failed. */
     private Node activity() {
         ProgressIndicator spinner = new ProgressIndicator();
         Spoken.name(spinner, parts.texts.get("work"));
@@ -151,7 +151,7 @@ public final class MigrationView extends ScrollPane {
         private final MigrationViewModel model;
         private final PageParts parts;
 
-        /** @param activity tells what the page waits for */
+        /** @param activity shows what the page waits for */
         PreviewPane(MigrationViewModel model, MigrationViewModel.Preview shown, PageParts parts, Node activity) {
             this.model = model;
             this.parts = parts;

@@ -24,7 +24,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.migration.Awaited.Work;
 
-/** The way through a migration: choice, preview, run, finish. It outlives its page and the language. Belongs to the window's thread. */
+/** The steps of a migration: choice, preview, run, finish. It outlives its page and a change of language. Belongs to the window's thread. */
 public final class MigrationViewModel {
     /** What the page shows. */
     sealed interface Step {}
@@ -32,17 +32,17 @@ public final class MigrationViewModel {
     record Choice() implements Step {}
 
     /**
-     * What a start will do.
+     * The preview of a migration before its start.
      *
-     * @param notices without the risks that were accepted for good
-     * @param stoppedBy a risk that the user may accept, but need not: its cause may be gone
+     * @param notices without the risks that were accepted earlier
+     * @param stoppedBy the risk that stopped the last run; accepting it is optional, because its cause may be gone
      */
     record Preview(Migrations.Outlook outlook, List<Notice> notices, Optional<Notice> stoppedBy) implements Step {}
 
     record Running(RunningMigrationViewModel migration) implements Step {}
 
     /**
-     * The question before the finish.
+     * The confirmation before finishing.
      *
      * @param canReopen whether a switch may have made {@code to} read-only
      */
@@ -75,7 +75,7 @@ public final class MigrationViewModel {
         running.get().ifPresent(migration -> migration.pulse(elapsedWallMicros));
     }
 
-    /** Chooses the source, unless the user is beyond that step. */
+    /** Preselects the source, unless the user is beyond that step. */
     public void propose(ConnectionSettings from) {
         if (step.get() instanceof Choice && awaited.isIdle()) {
             source.connection.set(Optional.of(from));
@@ -132,7 +132,7 @@ public final class MigrationViewModel {
         return connections().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
-    /** By its name, or else by its servers: the command line calls a side by its address, and connections can be renamed. */
+    /** Finds a side's saved connection by name, or else by its servers: the command line names a side by its address, and connections can be renamed. */
     Optional<ConnectionSettings> connectionTo(MigrationRecord.Side side) {
         return Stream.concat(
                         named(side.name()).stream(),
@@ -145,7 +145,7 @@ public final class MigrationViewModel {
                 .findFirst();
     }
 
-    /** Chooses its sides, and goes on to the preview unless a name must be typed. */
+    /** Chooses the sides of an earlier migration, and goes on to the preview unless a production name must be typed. */
     void choose(MigrationRecord earlier) {
         source.connection.set(connectionTo(earlier.from()));
         target.connection.set(connectionTo(earlier.to()));
@@ -263,7 +263,7 @@ public final class MigrationViewModel {
         }
     }
 
-    /** Whether the finish makes the deployment writable again that applications have left. */
+    /** Whether finishing makes the deployment that the applications have left writable again. */
     BooleanProperty reopens() {
         return reopens;
     }
@@ -281,7 +281,7 @@ public final class MigrationViewModel {
         }
     }
 
-    /** Cancels a look, or goes one step back. It never stops a migration. */
+    /** Cancels loading a preview, or goes one step back. It never stops a migration. */
     void back() {
         Work work = awaited.work().get();
         if (work == Work.LOOK) {

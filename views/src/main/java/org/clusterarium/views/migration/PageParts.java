@@ -73,7 +73,7 @@ final class PageParts {
         return panel;
     }
 
-    /** Wraps when the text is large. */
+    /** A row of controls that wraps when the text is large. */
     static FlowPane row(Node... parts) {
         FlowPane row = new FlowPane(parts);
         row.getStyleClass().add("migration-row");

@@ -56,7 +56,7 @@ final class RunningMigrationViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty redirect = new SimpleStringProperty("");
     private final BooleanProperty areWritesStopped = new SimpleBooleanProperty();
-    /** By the side to which they lead. The command of one direction must never run for the other. */
+    /** The redirect commands, by the name of the side they lead to. The command of one direction must never run for the other. */
     private final Map<String, String> redirects = new HashMap<>();
 
     private long sinceReadMicros;
@@ -185,7 +185,7 @@ final class RunningMigrationViewModel {
         return canPause() && !isPaused() && awaited.isIdle();
     }
 
-    /** Looks at both sides again, because rights and users may have changed since the start. */
+    /** Prepares a switch for confirmation. It inspects both sides again, because permissions and users may have changed since the start. */
     void planSwitch() {
         if (canPlanSwitch()) {
             awaited.await(

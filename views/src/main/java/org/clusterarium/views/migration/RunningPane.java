@@ -36,7 +36,7 @@ final class RunningPane extends VBox {
     private final Button toSwitch;
     private Optional<SwitchPane> plan = Optional.empty();
 
-    /** @param activity tells what the page waits for */
+    /** @param activity shows what the page waits for */
     RunningPane(MigrationViewModel page, RunningMigrationViewModel model, PageParts parts, Node activity) {
         this.model = model;
         this.parts = parts;
@@ -85,7 +85,7 @@ final class RunningPane extends VBox {
         return PageParts.row(pause, compare, toSwitch, stop, resume, finish, leave, pace);
     }
 
-    /** What it waits for, why it has failed, and the last switch. */
+    /** Builds the status lines: what the migration waits for, why it has failed, and the last switch. */
     private Node news() {
         Label wish = named("wish", PageParts.signed("", Tone.INFO));
         Label switched = named("switched", PageParts.signed("", Tone.OK));
@@ -201,7 +201,7 @@ final class RunningPane extends VBox {
         return named("differences", parts.panel("differences", sum, list));
     }
 
-    /** The newest first. */
+    /** Builds the panel of notes, the newest first. */
     private Node notes() {
         VBox list = Parts.column("migration-lines");
         VBox panel = named("panel-notes", parts.panel("notes", list));

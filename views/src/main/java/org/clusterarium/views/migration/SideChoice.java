@@ -15,7 +15,7 @@ import org.clusterarium.views.control.Changes;
 /** What the user has chosen as source, or as target. */
 final class SideChoice {
     final ObjectProperty<Optional<ConnectionSettings>> connection = new SimpleObjectProperty<>(Optional.empty());
-    /** Empty until a look has found Sentinels that watch several. */
+    /** The masters to choose from; empty until a preview has found Sentinels that watch several. */
     final ObjectProperty<List<String>> masters = new SimpleObjectProperty<>(List.of());
 
     final StringProperty master = new SimpleStringProperty("");
@@ -29,7 +29,7 @@ final class SideChoice {
         });
     }
 
-    /** Empty if nothing is chosen. */
+    /** The name of the chosen connection; empty if none is chosen. */
     String name() {
         return connection.get().map(ConnectionSettings::name).orElse("");
     }
@@ -41,7 +41,7 @@ final class SideChoice {
                 .isPresent();
     }
 
-    /** Empty while an answer is missing. */
+    /** This side of the migration; empty while the connection, the master or the typed production name is missing. */
     Optional<Migrations.End> end() {
         boolean isComplete = (!isProduction() || typedName.get().equals(name()))
                 && (masters.get().isEmpty() || !master.get().isEmpty());

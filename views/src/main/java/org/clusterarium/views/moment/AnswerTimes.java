@@ -18,24 +18,24 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 
-/** How long the nodes took to answer the questions that keep the picture up to date, and which of them stand out. */
+/** Measures each node's reply latency to the polling commands, and finds the nodes that are unusually slow. */
 public final class AnswerTimes {
     private static final long REFRESH_MICROS = 2_000_000;
-    /** Answers count for so long. */
+    /** Only replies of this last period count. */
     private static final long RECENT_MICROS = 20_000_000;
     /** An answer that comes within this time is never slow. */
     private static final long QUICK_MICROS = 100_000;
 
     private static final long SECOND_MICROS = 1_000_000;
     private static final int TIMES_SLOWER = 8;
-    /** Slow answers in so many seconds are no accident, if they are one in ten: questions that are asked together wait for the same thing. */
+    /** A node is slow if it had late replies in this many different seconds, and at least one in ten was late. Commands sent together share one delay. */
     private static final int MIN_SECONDS = 3;
 
     private static final int ONE_IN = 10;
-    /** So many slow nodes are told in any case. */
+    /** Up to this many slow nodes are always reported, even if they are the majority. */
     private static final int FEW = 2;
 
-    /** A node that was slow stays on the list for so long: it is slow whenever a long command comes again. */
+    /** A slow node stays on the list this long, because it is slow again whenever the long command recurs. */
     private static final long REMEMBER_MICROS = 60_000_000;
 
     private final MomentViewModel moment;
@@ -53,7 +53,7 @@ public final class AnswerTimes {
         });
     }
 
-    /** In microseconds; nodes that were not asked are missing. */
+    /** The recent reply latencies of each node, in microseconds; nodes that were not polled are missing. */
     public ReadOnlyObjectProperty<Map<NodeId, Spread>> latest() {
         return latest.getReadOnlyProperty();
     }
@@ -102,7 +102,7 @@ public final class AnswerTimes {
         slow.set(Set.copyOf(remembered.keySet()));
     }
 
-    /** How long each node that hangs has left a question open. Its earlier answers say nothing about it now. */
+    /** How long each hanging node has left a poll unanswered. This replaces its earlier latencies, which are out of date. */
     private Map<NodeId, Spread> unanswered() {
         long now = moment.timeMicros().get();
         Map<String, Long> open = questions()
@@ -129,7 +129,7 @@ public final class AnswerTimes {
     }
 
     private static Set<NodeId> outstanding(Map<NodeId, List<Answer>> byNode, Spread usual) {
-        // if all took long in the same second, then this machine did, as it does right after the start
+        // if all nodes were slow in the same second, this machine was the cause, as it is right after the start
         Map<Long, Spread> ofSecond = byNode.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
@@ -144,7 +144,7 @@ public final class AnswerTimes {
                 outstanding.add(node);
             }
         });
-        // if most are slow, then it is the way to them, and no node stands out
+        // if most nodes are slow, the network is the cause, and no node stands out
         return outstanding.size() > Math.max(FEW, byNode.size() / 2) ? Set.of() : outstanding;
     }
 
@@ -156,7 +156,7 @@ public final class AnswerTimes {
         return Spread.of(answers.stream().mapToLong(Answer::micros));
     }
 
-    /** @param second when it was asked */
+    /** @param second when the command was sent */
     private record Answer(NodeAddress node, long second, long micros) {}
 
     private Stream<CommandLog.Entry> questions() {

@@ -34,19 +34,18 @@ import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.scene.StepPace;
 
 /**
- * The moment that the whole window shows. Live means that the moment follows the deployment's clock; otherwise it rests (paused) or
- * runs at a speed through the recorded past. Every view draws a function of {@link #timeMicros()} and the timeline. A recording has no
- * present: it is never live, begins with its replay, and rests at its end. The present of a simulation is the user's as well: it goes by at the speed
- * chosen, stands when it is paused, and while its past is looked at.
+ * The moment that the whole window shows. Live means that the moment follows the deployment's clock; otherwise it is paused or runs at a speed through the recorded
+ * past. Every view draws a function of {@link #timeMicros()} and the timeline. A recording has no present: it is never live, begins with its replay, and pauses at
+ * its end. The user also controls a simulation's clock: it runs at the chosen speed, and stops while paused or while its past is shown.
  */
 public final class MomentViewModel {
     /** The clock of a simulation of more nodes moves in jerks: to poll them takes longer than many frames. */
     private static final int MANY_NODES = 100;
 
-    /** By so much wall time the window stays behind such a simulation. */
+    /** The window lags behind such a simulation by this much wall time, to smooth its jerks. */
     private static final double LAG_MICROS = 500_000;
 
-    /** While a step is explained, a simulation runs so slowly. With speed 0 it would count as paused. */
+    /** The speed of a simulation while a step is explained. With speed 0 it would count as paused. */
     private static final double CRAWL = 0.001;
 
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
@@ -64,9 +63,9 @@ public final class MomentViewModel {
     private Optional<StepTimes> explained = Optional.empty();
     private StepPace pace = new StepPace(0);
 
-    /** Tells when the steps of stories happened that have a reason to give. */
+    /** Supplies the times of the story steps that have an explanation. */
     public interface StepTimes {
-        /** Microseconds of the deployment's clock, from a moment on, in order. */
+        /** The step times from a moment on, in order, in microseconds of the deployment's clock. */
         List<Long> since(Timeline timeline, long micros);
     }
 
@@ -111,7 +110,7 @@ public final class MomentViewModel {
         return slowsElections;
     }
 
-    /** From now on the moment goes on at normal speed, and rests at each of these steps. */
+    /** Plays at normal speed from now on, and pauses at each of these steps. */
     public void explain(StepTimes steps) {
         play(1);
         explained = Optional.of(steps);
@@ -127,7 +126,7 @@ public final class MomentViewModel {
         return explained.isPresent();
     }
 
-    /** The step at which the moment rests, so that the user can read its reason. */
+    /** The step at which playback is paused, so that the user can read its explanation. */
     public Optional<StepPace.Step> explainedStep() {
         return explained.flatMap(any -> pace.resting());
     }
@@ -137,12 +136,12 @@ public final class MomentViewModel {
         return waiting.getReadOnlyProperty();
     }
 
-    /** Whether a millisecond matters: time stands, or waits for an election. Otherwise a text may be a tenth of a second old. */
+    /** Whether a millisecond matters: playback is paused, or waits for an election. Otherwise a text may be a tenth of a second old. */
     public boolean isExact() {
         return !playing.get() || waiting.get();
     }
 
-    /** The time of the messages with words, on the deployment's clock. It is the moment, or a few seconds later in an election. */
+    /** The time at which labelled messages are drawn, on the deployment's clock. It is the moment, or a few seconds later in an election. */
     public long messageMicros() {
         return messageMicros;
     }
@@ -199,13 +198,13 @@ public final class MomentViewModel {
                 .isPresent();
     }
 
-    /** The deployment as questions name it: "shop (PROD)" for production, otherwise its name. Empty before one is chosen. */
+    /** The deployment's name in confirmation prompts: "shop (PROD)" for production, otherwise its name. Empty before one is chosen. */
     public String labelledName() {
         String name = deployment.get().map(Deployment::name).orElse("");
         return isProduction() ? name + " (" + ConnectionLabel.PROD + ")" : name;
     }
 
-    /** Numbers of the shards at the moment: by them every view colours nodes and slots. */
+    /** The shard numbers at the moment shown; every view colours nodes and slots by them. */
     public ShardNumbering shards() {
         return shardsAt(snapshot.get().timeMicros());
     }
@@ -215,7 +214,7 @@ public final class MomentViewModel {
         return shards.map(history -> history.at(timeMicros)).orElse(ShardNumbering.EMPTY);
     }
 
-    /** How fast slots move there, for estimates. */
+    /** How fast slots migrate in this deployment, for estimates. */
     public MoveRates moveRates() {
         return deployment
                 .get()
@@ -257,7 +256,7 @@ public final class MomentViewModel {
         return !live.get() || clock().isPresent();
     }
 
-    /** Follows the present again; a recording rests at its end instead. */
+    /** Follows the present again; a recording pauses at its end instead. */
     public void goLive() {
         if (isPast()) {
             deployment.set(deployment.get().map(Deployment::present));
@@ -280,7 +279,7 @@ public final class MomentViewModel {
     }
 
     /**
-     * Goes on at a speed. The present of anything but a simulation knows one speed only.
+     * Plays at a speed. While live, only a simulation can run at a speed other than 1.
      *
      * @param wanted deployment time per wall time, or {@link SimulationClock#AS_FAST_AS_POSSIBLE}
      */
@@ -293,14 +292,14 @@ public final class MomentViewModel {
         }
     }
 
-    /** Lets a simulation go on until it has done something, and rest there; does nothing in the past, and with anything else. */
+    /** Lets {@code until} advance a live simulation's clock to some event, where it pauses. Does nothing in the past, or for other deployments. */
     public void advance(Consumer<SimulationClock> until) {
         if (live.get()) {
             clock().ifPresent(until);
         }
     }
 
-    /** Shows a moment without moving time, to follow another moment. */
+    /** Shows a moment without changing the playback state, to mirror another view model. */
     public void showAt(long micros) {
         deployment
                 .get()
@@ -314,7 +313,7 @@ public final class MomentViewModel {
         timeline().ifPresent(timeline -> pass(timeline, micros));
     }
 
-    /** Shows a moment of the past and rests there; moments outside the recording are moved to its ends. */
+    /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */
     public void seek(long micros) {
         clock().ifPresent(time -> time.run(0));
         timeline().ifPresent(timeline -> {
@@ -383,7 +382,7 @@ public final class MomentViewModel {
         }
     }
 
-    /** Behind a large simulation that runs, the moment makes up a part of its lag in each frame. So messages move on during a long step. */
+    /** The live moment to show. It trails a large running simulation and makes up part of its lag in each frame, so messages keep moving during a long step. */
     private long present(Deployment current, long elapsedWallMicros) {
         long now = current.nowMicros();
         boolean isJerky = snapshot.get().nodes().size() > MANY_NODES
@@ -405,7 +404,7 @@ public final class MomentViewModel {
         }
     }
 
-    /** Time has gone on by itself. A simulation that is paused in an election keeps its picture. */
+    /** Shows a moment reached by playback, slowed during elections. A simulation that is paused in an election keeps its picture. */
     private void pass(Timeline timeline, long micros) {
         boolean goesOn = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
         if (goesOn && isSlowed()) {

@@ -8,7 +8,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** What the user points at, shared by tree, topology, slot map and timeline. */
+/** The current selection (node, host, slots), shared by tree, topology, slot map and timeline. */
 public final class SelectionViewModel {
     /** Value of {@link #slot()} when no slot is selected. */
     public static final int NO_SLOT = -1;

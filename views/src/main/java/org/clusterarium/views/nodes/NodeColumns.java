@@ -17,8 +17,8 @@ import javafx.scene.text.Text;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Shows as many columns of the table of nodes as fit beside each other, the most useful ones first. What the user chooses in the menu of the table counts more.
- * The table only scrolls sideways if the user wants more columns than fit.
+ * Shows as many columns of the table of nodes as fit beside each other, the most useful ones first. The user's choices in the table's menu take precedence. The
+ * table only scrolls sideways if the user wants more columns than fit.
  */
 final class NodeColumns {
     /** The most useful first. */
@@ -40,7 +40,7 @@ final class NodeColumns {
             "unsaved",
             "hits",
             "fragmentation");
-    /** Around a text. */
+    /** The padding around a cell's text. */
     private static final double PADDING_EM = 1.7;
     /** The sign of a node beside its role. */
     private static final double GLYPH_EM = 1.6;
@@ -59,7 +59,7 @@ final class NodeColumns {
 
     private final List<Column> columns = new ArrayList<>();
     private final Map<Column, Boolean> chosen = new HashMap<>();
-    /** Never shrink while the same nodes are shown: figures change all the time, and columns must not jump. */
+    /** The longest text of each column. It never shrinks while the same nodes are shown: figures change all the time, and columns must not jump. */
     private final Map<Column, String> longest = new HashMap<>();
 
     private final Set<Column> urgent = new HashSet<>();

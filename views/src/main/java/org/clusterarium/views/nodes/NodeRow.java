@@ -6,15 +6,15 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.NodeVitals;
 
 /**
- * A node in a line. Figures of nodes that do not answer are the last known ones.
+ * A row of the node table. Figures of nodes that do not reply are the last known ones.
  *
  * @param shard from 0; -1 for none
  * @param isMaster otherwise a replica
  * @param lagBytes behind its master; empty for masters
- * @param answer half of its latest answers took no longer, in microseconds; empty where it is not measured
- * @param worstAnswer of its latest ones
- * @param isSlow whether many of its answers take much longer than those of the others
- * @param vitals empty until it has told them
+ * @param answer 95th percentile of the latency of its recent replies, in microseconds; empty where it is not measured
+ * @param worstAnswer highest latency of its recent replies
+ * @param isSlow whether many of its replies take much longer than those of other nodes
+ * @param vitals empty until the node has reported them
  */
 public record NodeRow(
         NodeId id,
@@ -32,6 +32,6 @@ public record NodeRow(
         boolean isSlow,
         String version,
         Optional<NodeVitals> vitals) {
-    /** Keys or memory that the node never told. */
+    /** Marks a key count or memory size that the node never reported. */
     static final long UNKNOWN = -1;
 }

@@ -38,7 +38,7 @@ public final class NodesView extends StackPane {
 
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    /** All other columns are figures. */
+    /** The ids of the text columns; all other columns are numeric. */
     private static final Set<String> WORDS = Set.of("shard", "name", "role", "version");
 
     private final NodesViewModel viewModel;
@@ -46,7 +46,7 @@ public final class NodesView extends StackPane {
     private final ObservableList<NodeRow> rows = FXCollections.observableArrayList();
     private final TableView<NodeRow> table = new TableView<>();
     private final Subscription updates;
-    /** Has the font of the table, at every zoom. */
+    /** A hidden label that supplies the table's font at every zoom. */
     private final Label ruler = new Label();
 
     private final NodeColumns columns = new NodeColumns(this::fit);
@@ -105,7 +105,7 @@ public final class NodesView extends StackPane {
                 }));
     }
 
-    /** Simulations and recordings have no such figures. */
+    /** Adds the columns of {@link NodeVitals}. Simulations and recordings have no such figures. */
     private void addVitals(Quantities quantities) {
         addVital("clients", NodeVitals::clients, quantities::count);
         addVital("unsaved", NodeVitals::unsavedChanges, quantities::count);
@@ -134,7 +134,7 @@ public final class NodesView extends StackPane {
     private <T extends Comparable<? super T>> void add(
             String id, Function<NodeRow, T> value, Function<NodeRow, String> text) {
         TableColumn<NodeRow, NodeRow> column = new TableColumn<>(texts.get("column." + id));
-        // what a silent node said last is no longer true
+        // the last figures of a node that does not reply are stale
         Function<NodeRow, String> shown =
                 row -> row.answers() || WORDS.contains(id) || id.equals("slots") ? text.apply(row) : "";
         column.setId("nodes-" + id);

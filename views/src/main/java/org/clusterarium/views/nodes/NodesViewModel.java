@@ -34,7 +34,7 @@ public final class NodesViewModel {
         this.answers = answers;
     }
 
-    /** Shard after shard, the master first. */
+    /** The rows, ordered by shard, the master first. */
     public ReadOnlyObjectProperty<List<NodeRow>> rows() {
         return rows.getReadOnlyProperty();
     }

@@ -5,8 +5,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
 
 /**
- * Sums over a deployment, of the nodes that answer; keys only on masters that clients read, so that nothing is counted twice: one that
- * was cut off and replaced has its own copy.
+ * Totals over the nodes that reply. Keys are counted only on serving masters, because a master that was cut off and replaced still has its own copy.
  *
  * @param nodes known to the cluster, whether they answer or not
  * @param answering that answered the latest poll

@@ -38,7 +38,7 @@ public final class TotalsView extends FlowPane {
                         "totals.nodes.value", quantities.count(totals.answering()), quantities.count(totals.nodes())));
         put("masters", quantities.count(totals.masters()));
         put("replicas", quantities.count(totals.replicas()));
-        // every server that tells its figures uses some memory
+        // every server that reports its figures uses some memory
         boolean isKnown = totals.memoryBytes() > 0 || totals.keys() > 0;
         put("keys", isKnown ? quantities.count(totals.keys()) : Quantities.UNKNOWN);
         put("data", isKnown ? quantities.bytes(totals.dataBytes()) : Quantities.UNKNOWN);

@@ -7,7 +7,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress.Counts;
 import org.jspecify.annotations.Nullable;
 
-/** The look at the cluster that the user waits for, and can call off. One runs at a time. */
+/** Tracks the progress of a cluster survey that the user waits for and can cancel. One runs at a time. */
 public final class AwaitedLook {
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Counts> counts = new ReadOnlyObjectWrapper<>(Counts.NONE);
@@ -17,7 +17,7 @@ public final class AwaitedLook {
         this.windowThread = windowThread;
     }
 
-    /** Calls off the look before, and follows the next one. */
+    /** Cancels the previous survey, and returns the progress listener for the next one. */
     public SurveyProgress begin() {
         SurveyProgress next = new SurveyProgress() {
             @Override
@@ -43,7 +43,7 @@ public final class AwaitedLook {
         wanted = null;
     }
 
-    /** How far it is. */
+    /** The progress of the survey. */
     public ReadOnlyObjectProperty<Counts> counts() {
         return counts.getReadOnlyProperty();
     }

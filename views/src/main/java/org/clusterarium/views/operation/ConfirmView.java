@@ -16,7 +16,7 @@ import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** Names the plan and the deployment before something that could hurt. Esc leaves it. */
+/** The confirmation dialog before a risky operation; it names the plan and the deployment. Esc cancels it. */
 public final class ConfirmView extends StackPane {
     private final OperationsViewModel model;
     private final Messages texts;
@@ -51,7 +51,7 @@ public final class ConfirmView extends StackPane {
                 model.typed().subscribe(text -> confirm.setDisable(!model.canConfirm())));
     }
 
-    /** Where the name is typed, or else to Cancel: a key that is held down must not answer the question. */
+    /** Focuses the name field, or else Cancel: a key that is held down must not confirm. */
     public void takeFocus() {
         (name.isVisible() ? name : cancel).requestFocus();
     }
@@ -87,7 +87,7 @@ public final class ConfirmView extends StackPane {
                 texts,
                 id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm));
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
-        // the steps of an operation that was left say nothing about what remains of it
+        // the steps of an unfinished operation say nothing about what remains of it
         Parts.showText(
                 what,
                 wanted.verb() == Confirmation.Verb.APPLY

@@ -3,7 +3,7 @@ package org.clusterarium.views.operation;
 import org.clusterarium.model.plan.Plan;
 
 /**
- * A question before a plan runs.
+ * A confirmation that is required before a plan runs.
  *
  * @param deployment the name of what would be changed
  * @param production whether the deployment is labelled PROD

@@ -19,12 +19,12 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
 /**
- * The picture of what is dragged, beside the pointer, over the whole window. Put it above all else; {@link #follow(Pane)} lets it see the
- * gestures of the window: it moves with them, Esc calls them off, and letting go anywhere ends them.
+ * A label beside the pointer that describes what is dragged. Put it on top of the whole window and call {@link #follow(Pane)}. It then moves with the drag; Esc
+ * cancels the drag, and a release anywhere ends it.
  */
 public final class DragGhost extends Pane {
     private static final double BESIDE = 14;
-    /** In pixels. */
+    /** The reason for a refused drop disappears when the pointer has moved this far, in pixels. */
     private static final double LEFT_BEHIND = 80;
 
     private final DragViewModel model;
@@ -67,7 +67,7 @@ public final class DragGhost extends Pane {
         });
     }
 
-    /** A drop that does nothing leaves its reason at the pointer. */
+    /** Ends the drag. If the drop is refused, the reason stays at the pointer. */
     private void drop() {
         boolean isRefused = model.drag().get().filter(now -> !now.fits()).isPresent();
         model.drop();

@@ -19,13 +19,13 @@ public final class DragViewModel {
 
     /** Why something cannot be dropped where it is. */
     public enum Refusal {
-        /** The deployment cannot be worked on. */
+        /** The deployment does not support operations. */
         NO_OPERATIONS,
         /** The window shows the past. */
         NOT_LIVE,
         /** Slots belong to masters only. */
         NOT_A_MASTER,
-        /** The target is held for dead. */
+        /** The target is considered down. */
         NOT_REACHABLE,
         /** The slots are there already. */
         THERE_ALREADY,
@@ -84,12 +84,12 @@ public final class DragViewModel {
         drag.set(Optional.empty());
     }
 
-    /** Why a node cannot get the slots or the follower; empty if it can. */
+    /** Why slots or a replica cannot be dropped on a node; empty if they can. */
     public Optional<Refusal> refusalOf(DragContent dragged, NodeId target) {
         return general().or(() -> refusal(dragged, target));
     }
 
-    /** Stages it without a drag, as from a menu; does nothing if it cannot be. */
+    /** Stages the change without a drag, as from a menu; does nothing if it is refused. */
     public void put(DragContent dragged, NodeId target) {
         if (refusalOf(dragged, target).isPresent()) {
             return;

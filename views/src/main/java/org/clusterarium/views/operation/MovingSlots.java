@@ -16,15 +16,15 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Which slots are moving, and between which nodes. A pure function, so that what was recorded shows them too. */
+/** Which slots are moving, and between which nodes. A pure function, so that it works for recordings too. */
 public final class MovingSlots {
     private MovingSlots() {}
 
     private record Ends(NodeId source, NodeId target) {}
 
     /**
-     * The slots that change hands now, one move for each pair of masters that answer. These are the slots that the working operation has not moved yet,
-     * and the open slots of a master that has just given others away. An open slot alone may be stuck.
+     * The slots that are migrating now, one move for each pair of masters that answer. These are the slots that the running operation has not moved yet, and the
+     * open slots of a master that has just given others away. An open slot alone may be stuck.
      *
      * @param earlier the cluster a few seconds before
      * @param operation that is shown; empty if none is, and for the past

@@ -14,7 +14,7 @@ import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** What dragging does, for menus: moving the selected slots to a master, and letting a node follow one. What cannot be says why. */
+/** Menu alternatives to dragging: move the selected slots to a master, or make a node its replica. Disabled items say why. */
 public final class NodeMenuItems {
     /** A menu with more targets is no help; dragging and the palette remain. */
     private static final int MAX_TARGETS = 60;

@@ -3,10 +3,10 @@ package org.clusterarium.views.operation;
 import java.util.Optional;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Why a deployment cannot be worked on now; each has a way out in the texts. */
+/** Why a deployment cannot be changed now. The message of each value names a remedy. */
 public enum Obstacle {
     NO_DEPLOYMENT,
-    /** A recording or a simulation: there is no port to work through. */
+    /** The deployment offers no operations, as with a recording or a simulation. */
     NO_OPERATIONS,
     /** The window shows the past. */
     NOT_LIVE,
@@ -21,7 +21,7 @@ public enum Obstacle {
     /** The user has not accepted a harm of the plan. */
     UNACCEPTED,
     NOTHING_STAGED,
-    /** The cluster is being looked at. */
+    /** The cluster is being surveyed. */
     LOOKING;
 
     /** Why nothing can be planned for the deployment shown; empty if it can. Observing is enough. */

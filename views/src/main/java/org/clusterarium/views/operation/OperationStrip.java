@@ -19,13 +19,10 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
 
-/**
- * The part of the column about changes: operations that were left, the one under way or else the staged plan, and what went wrong. Not there at
- * all while there is nothing to tell.
- */
+/** The operations panel: unfinished operations of earlier sessions, the running operation or else the staged plan, and errors. Hidden while it has nothing to show. */
 public final class OperationStrip extends VBox {
 
-    /** A look at the cluster that takes no longer is not shown: the window would only flicker. */
+    /** A shorter survey is not shown: the window would only flicker. */
     private static final long TIMEOUT_MICROS = 300_000;
 
     private final StripContext context;
@@ -72,12 +69,12 @@ public final class OperationStrip extends VBox {
                         plan.problem()));
     }
 
-    /** Whether there is anything to tell. */
+    /** Whether the panel has anything to show. */
     public ReadOnlyBooleanProperty needed() {
         return needed.getReadOnlyProperty();
     }
 
-    /** Whether it shows its details, as far as it has any. */
+    /** Whether the details are collapsed. */
     public BooleanProperty folded() {
         return folded;
     }

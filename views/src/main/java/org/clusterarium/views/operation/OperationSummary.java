@@ -23,18 +23,18 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * An operation as the window tells it.
+ * An operation's progress, summarized for display.
  *
  * @param lines one per pair of nodes that slots move between and one per other step, in the order of the plan
  */
 public record OperationSummary(OperationProgress progress, List<Line> lines) {
     /**
-     * What several steps, or one, come to.
+     * The combined progress of one or more steps.
      *
      * @param what the step, or the whole move of its pair
      * @param done slots moved, or 1 for another step that is done
      * @param all slots to move, or 1
-     * @param status the most telling of its steps: FAILED, INTERRUPTED, BEGUN, PENDING, DONE
+     * @param status the most significant status of its steps, in this order: FAILED, INTERRUPTED, BEGUN, PENDING, DONE
      * @param reason why it failed; empty if it did not
      */
     public record Line(PlanStep what, int done, int all, StepStatus status, Optional<Reason> reason) {}
@@ -97,7 +97,7 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
         return progress.state().phase();
     }
 
-    /** From 0 to 1: slots where slots move, with an estimate of those that travel, else steps. */
+    /** The progress from 0 to 1: by slots if slots move, including an estimate of those in transit; otherwise by steps. */
     public double fraction() {
         if (phase() == OperationPhase.DONE) {
             return 1;
@@ -121,14 +121,14 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
                 && (!state.isVerified() || !state.unsaved().isEmpty());
     }
 
-    /** Whether it has ended and has a way back. To take a new cluster back would leave its slots without an owner, and a Sentinel that has left is gone. */
+    /** Whether it has ended and can be undone. Undoing a new cluster would leave its slots without an owner, and a removed Sentinel is gone. */
     public boolean canBeTakenBack() {
         return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)
                 && progress.state().operation().plan().kind() != PlanKind.CREATE
                 && !(phase() == OperationPhase.DONE && isFinal(progress.state().operation()));
     }
 
-    /** The preview of such a plan has said that it cannot be undone. */
+    /** Whether a completed operation is irreversible, as its preview has warned. */
     private static boolean isFinal(Operation done) {
         return !done.plan().leavingSentinels().isEmpty()
                 || !UndoPlanner.undo(done.plan(), done.before()).irreversible().isEmpty();
@@ -139,7 +139,7 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
         return phase() == OperationPhase.FAILED || phase() == OperationPhase.FAILING;
     }
 
-    /** Whether it stands still and waits for a decision. */
+    /** Whether it is paused, failed or interrupted, and waits for a decision. */
     public boolean isStopped() {
         return phase() == OperationPhase.PAUSED
                 || phase() == OperationPhase.FAILED

@@ -49,7 +49,7 @@ final class OperationWords {
         return nodes.stream().map(names).collect(Collectors.joining(", "));
     }
 
-    /** Why a step failed, with short names in the place of the ids that servers tell. */
+    /** Why a step failed, with short names instead of the node ids in the servers' replies. */
     String failure(Reason reason) {
         return NODE_ID.matcher(reason(reason)).replaceAll(id -> Matcher.quoteReplacement(name(new NodeId(id.group()))));
     }
@@ -67,7 +67,7 @@ final class OperationWords {
         return slots(slots, MAX_RANGES);
     }
 
-    /** As many ranges, and how many more there are. */
+    /** Lists the first ranges up to a limit, and how many more there are. */
     String slots(SlotSet slots, int most) {
         List<SlotRange> ranges = slots.ranges();
         String first = ranges.stream().limit(most).map(OperationWords::range).collect(Collectors.joining(", "));

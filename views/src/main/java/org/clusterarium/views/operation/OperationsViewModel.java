@@ -24,11 +24,11 @@ import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.Confirmation.Verb;
 
 /**
- * Everything about changing the deployment shown: the staged plan, the drag that adds to it, what it takes to apply it, the operation under
- * way, and those that were left. Belongs to the window's thread and needs no toolkit.
+ * Coordinates changes to the deployment shown: the staged plan, drag and drop, confirmation, the running operation, and unfinished ones of earlier sessions. Belongs
+ * to the window's thread and needs no toolkit.
  */
 public final class OperationsViewModel {
-    /** So long a typed name holds for further plans, in microseconds. */
+    /** How long a typed deployment name also confirms further plans, in microseconds. */
     static final long TYPED_MICROS = 300_000_000;
 
     private final MomentViewModel moment;
@@ -80,22 +80,22 @@ public final class OperationsViewModel {
         return left;
     }
 
-    /** How hard the next operation may drive the servers; the one under way has its own. */
+    /** The rate limit of the next operation; the running one has its own. */
     public ObjectProperty<OperationPace> pace() {
         return pace;
     }
 
-    /** The question that must be answered; empty while nothing is asked. */
+    /** The confirmation that the user must answer; empty if there is none. */
     public ReadOnlyObjectProperty<Optional<Confirmation>> asking() {
         return asking.getReadOnlyProperty();
     }
 
-    /** What was typed as the answer. */
+    /** The deployment name that the user has typed as confirmation. */
     public StringProperty typed() {
         return typed;
     }
 
-    /** Whether the port was asked to begin and has not answered yet. */
+    /** Whether an operation is being started and the start has not completed yet. */
     public ReadOnlyBooleanProperty starting() {
         return starting.getReadOnlyProperty();
     }
@@ -156,7 +156,7 @@ public final class OperationsViewModel {
         confirmed(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
     }
 
-    /** Goes on with an operation that was left. */
+    /** Resumes an unfinished operation of an earlier session. */
     public void resume(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
             confirmed(
@@ -164,7 +164,7 @@ public final class OperationsViewModel {
         }
     }
 
-    /** Takes an operation that was left back. */
+    /** Rolls back an unfinished operation of an earlier session. */
     public void rollBack(UnfinishedOperation operation) {
         if (toChange().isEmpty()) {
             confirmed(
@@ -203,7 +203,7 @@ public final class OperationsViewModel {
                 .isPresent();
     }
 
-    /** Does what was asked about if {@link #canConfirm()}. */
+    /** Runs the action that awaits confirmation, if {@link #canConfirm()}. */
     public void confirm() {
         if (canConfirm()) {
             Confirmation question = asking.get().orElseThrow();
@@ -215,7 +215,7 @@ public final class OperationsViewModel {
         }
     }
 
-    /** Leaves it. */
+    /** Cancels the pending confirmation. */
     public void decline() {
         asking.set(Optional.empty());
     }

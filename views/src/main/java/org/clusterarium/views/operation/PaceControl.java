@@ -12,7 +12,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** A slider from a crawl to full speed, in steps that people think in. At the pace of a lab, a button for full speed is in its place. */
+/** A slider for an operation's rate limit, in round steps up to full speed. At a lab's slow pace, a button for full speed replaces it. */
 public final class PaceControl extends HBox {
     private static final List<Long> STEPS =
             List.of(100L, 250L, 500L, 1_000L, 2_500L, 5_000L, 10_000L, 25_000L, 50_000L, 100_000L);
@@ -24,7 +24,7 @@ public final class PaceControl extends HBox {
     private Consumer<OperationPace> onChange = pace -> {};
     private boolean showing;
 
-    /** Makes the control for a page that has no words of operations. */
+    /** Creates the control for a page that has no {@code OperationWords} of its own. */
     public PaceControl(Locale language) {
         this(new OperationWords(Messages.of(PaceControl.class, "Operation", language), String::valueOf));
         Parts.style(this, PaceControl.class, "Operation.css");
@@ -83,7 +83,7 @@ public final class PaceControl extends HBox {
         return position >= STEPS.size() ? OperationPace.FULL : new OperationPace(STEPS.get(position));
     }
 
-    /** The first step that is not slower. */
+    /** The slider position of the first step that is not slower than the pace. */
     static int positionOf(OperationPace pace) {
         int position = 0;
         while (position < STEPS.size() && (!pace.isLimited() || STEPS.get(position) < pace.keysPerSecond())) {

@@ -21,7 +21,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** The operation under way, or the last one until it is dismissed: read once per frame, shown ten times a second. Needs no toolkit. */
 public final class RunningOperationViewModel {
-    /** Figures that run are not readable when they change more often, in microseconds. */
+    /** The refresh interval in microseconds; figures that change more often cannot be read. */
     private static final long STEP_MICROS = 100_000;
 
     private final MomentViewModel moment;
@@ -43,22 +43,22 @@ public final class RunningOperationViewModel {
         moment.deployment().subscribe((before, after) -> refresh());
     }
 
-    /** The operation to tell about, empty while there is none. */
+    /** The operation to show; empty while there is none. */
     public ReadOnlyObjectProperty<Optional<OperationSummary>> shown() {
         return shown.getReadOnlyProperty();
     }
 
-    /** Keys that the repair that is shown has left where clients do not find them; empty until they were counted. */
+    /** Stray keys that the repair shown has left where clients do not find them; empty until they were counted. */
     public ReadOnlyObjectProperty<List<Finding>> keysLeft() {
         return keysLeft.getReadOnlyProperty();
     }
 
-    /** Whether one has begun and has neither ended nor failed, even if it stands still. */
+    /** Whether an operation has begun and has neither ended nor failed, even if it is paused. */
     public boolean isUnderWay() {
         return underWay().isPresent();
     }
 
-    /** Where the operation stands that is under way. */
+    /** The state of the operation under way; empty if there is none. */
     public Optional<OperationState> underWay() {
         return shown.get().map(operation -> operation.progress().state()).filter(OperationState::isUnderWay);
     }
@@ -84,7 +84,7 @@ public final class RunningOperationViewModel {
         }
     }
 
-    /** Reads the port at once. */
+    /** Reads the operation's progress at once. */
     void refresh() {
         waitedMicros = 0;
         Optional<OperationProgress> now = current();
@@ -122,7 +122,7 @@ public final class RunningOperationViewModel {
     private Optional<OperationProgress> current() {
         return moment.operations()
                 .flatMap(Operations::current)
-                // one that could not be ended stays in sight
+                // a failed operation that could not be ended stays visible
                 .filter(progress -> progress.state().phase() == OperationPhase.FAILED
                         || !dismissed.contains(progress.state().operation().id()))
                 .map(progress -> moment.live().get() && progress.state().phase() == OperationPhase.FAILED
@@ -144,7 +144,7 @@ public final class RunningOperationViewModel {
         act(Operations::cancel);
     }
 
-    /** The host that was handed over is back in order. */
+    /** Continues an operation that waits for the user, for example after work on a host. */
     public void proceed() {
         act(Operations::proceed);
     }
@@ -153,7 +153,7 @@ public final class RunningOperationViewModel {
         act(port -> port.setPace(pace));
     }
 
-    /** Stages the way back; an operation that failed is ended first. */
+    /** Stages the rollback; a stopped operation is cancelled first. */
     public void takeBack() {
         Optional<OperationSummary> operation = shown.get();
         if (operation.filter(OperationSummary::isStopped).isPresent()) {
@@ -175,7 +175,7 @@ public final class RunningOperationViewModel {
         cancel();
     }
 
-    /** Shows an operation that is over no longer. */
+    /** Hides an operation that is over. */
     public void dismiss() {
         shown.get().filter(OperationSummary::isOver).ifPresent(operation -> {
             dismissed.add(operation.progress().state().operation().id());

@@ -32,7 +32,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The operation under way, or the one that ended: progress, what it waits for or why it failed, its lines, and its buttons. */
 final class RunningView extends VBox {
     private static final int MAX_LINES = 120;
-    /** Ranges that are listed of slots whose keys were left. */
+    /** The most slot ranges listed for stray keys. */
     private static final int MAX_SLOTS = 3;
 
     private final StripContext context;
@@ -74,7 +74,7 @@ final class RunningView extends VBox {
                 model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
-    /** Whether all but its title and buttons leave their room to the next plan. */
+    /** Sets whether only title and buttons are shown, to leave room for the next plan. */
     void setBrief(boolean brief) {
         if (isBrief != brief) {
             isBrief = brief;
@@ -306,7 +306,7 @@ final class RunningView extends VBox {
         return note;
     }
 
-    /** Puts them below the text of a {@link #note}. */
+    /** Adds buttons below the text of a {@link #note}. */
     static void addButtons(HBox note, Node... buttons) {
         ((VBox) note.getChildren().getLast()).getChildren().add(Parts.flow(buttons));
     }
@@ -330,7 +330,7 @@ final class RunningView extends VBox {
                 all.stream().takeWhile(line -> line.status() == StepStatus.DONE).count();
         if (done != shownDone) {
             shownDone = done;
-            // with the line before, so that one sees where it has come from
+            // include the previous line, for context
             scroll.reveal(lines.getChildren().get(Math.max(0, done - 1)));
         }
     }

@@ -15,12 +15,12 @@ import org.clusterarium.model.topology.SlotSet;
  * @param planned moves that count as done
  */
 record Shares(ClusterTopology topology, List<SlotMove> planned) {
-    /** Two masters are alike if less than this part of the source's slots would make them equal. */
+    /** Two masters count as balanced if moving no more than 1/20 of the source's slots would make them equal. */
     private static final int ALIKE_WITHIN = 20;
 
     private static final int SHARE_AMONG_EQUALS = 4;
 
-    /** As many slots as make both masters alike. Between masters that are alike already, and without a target, it is a quarter of the source's slots. */
+    /** Picks as many slots as balance both masters. If they are balanced already, or there is no target, it picks a quarter of the source's slots. */
     SlotSet even(NodeId source, Optional<NodeId> target) {
         SlotSet own = left(source);
         SlotSet others = target.map(this::later).orElse(own);

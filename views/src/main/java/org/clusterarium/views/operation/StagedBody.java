@@ -130,7 +130,7 @@ final class StagedBody {
         return List.of(move.source(), move.target());
     }
 
-    /** Below the nodes, whose names may leave no room beside them. */
+    /** The label with a move's slot ranges. It goes below the nodes, whose names may leave no room beside them. */
     private Label slots(SlotMove move) {
         String listed = words.slots(move.slots());
         String all = words.slots(move.slots(), MAX_LINES);

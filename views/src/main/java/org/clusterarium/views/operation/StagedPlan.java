@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * A plan that waits for Apply, and what is known about it.
  *
- * @param picture of the cluster when it was last looked at
+ * @param picture of the cluster at the last survey
  * @param staleness how the cluster differs from the one the plan was made for
  */
 public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview, PlanStaleness staleness) {
@@ -32,18 +32,18 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return new StagedPlan(plan, picture, preview, PlanStaleness.of(plan, now));
     }
 
-    /** With what a look at the slots that move has found. */
+    /** Returns a copy whose preview includes the scanned contents of the slots that move. */
     StagedPlan with(MoveContents found, MoveRates rates) {
         PlanPreview closer = PlanPreview.of(plan, found.in(picture), rates).with(found);
         return new StagedPlan(plan, picture, closer, staleness);
     }
 
-    /** Its wishes, if more can be added and single ones taken away. */
+    /** The plan as an editable draft; empty if changes cannot be added to it or removed one by one. */
     public Optional<PlanDraft> draft() {
         return PlanDraft.of(plan);
     }
 
-    /** Whether this program moves any slots itself. Servers that move slots take no pace. */
+    /** Whether this program moves any slots itself. The rate limit does not apply to slots that the servers move. */
     boolean hasPace() {
         SlotSet byServers = preview.risks().stream()
                 .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)

@@ -43,14 +43,14 @@ import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /**
- * The plan that every drag, wizard and repair adds to. The cluster is looked at closely before anything is planned; nothing is changed
- * before Apply. Belongs to the window's thread and needs no toolkit.
+ * The plan that every drag, wizard and repair adds to. The cluster is surveyed before anything is planned; nothing is changed before Apply. Belongs to the window's
+ * thread and needs no toolkit.
  */
 public final class StagedPlanViewModel {
-    /** A look at the cluster that is older is taken again, in microseconds. */
+    /** An older survey is repeated before planning, in microseconds. */
     static final long FRESH_MICROS = 60_000_000;
 
-    /** The share of its keys by which a node may differ from a survey that still counts. */
+    /** A survey stays valid while no node's key count differs from it by more than this share. */
     private static final double TYPICAL_GROWTH = 0.1;
 
     private static final int MAX_UNDONE = 100;
@@ -73,7 +73,7 @@ public final class StagedPlanViewModel {
     private final LatestRequest look;
     private final AwaitedLook awaited;
 
-    /** What shall become of the plan after a fresh look at the cluster. */
+    /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
         /** @throws RefusedException why it cannot be planned */
         Optional<Plan> apply(Optional<Plan> plan, ClusterSurvey seen);
@@ -94,33 +94,33 @@ public final class StagedPlanViewModel {
         return staged.getReadOnlyProperty();
     }
 
-    /** Whether the cluster is being looked at before something is staged. */
+    /** Whether the cluster is being surveyed before something is staged. */
     public ReadOnlyBooleanProperty looking() {
         return looking.getReadOnlyProperty();
     }
 
-    /** How far that look is. */
+    /** The progress of the survey. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
         return awaited.counts();
     }
 
-    /** Whether the keys that would move are being looked at. */
+    /** Whether the keys that would move are being scanned. */
     public ReadOnlyBooleanProperty lookingAtKeys() {
         return lookingAtKeys.getReadOnlyProperty();
     }
 
-    /** How far that is: {@code questions} counts keys. */
+    /** The progress of the key scan; {@code questions} counts keys. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> keysSeen() {
         return awaitedKeys.counts();
     }
 
-    /** Asks for no more keys; the plan stays, without what they would tell. */
+    /** Stops the key scan; the plan stays, without the scan's results. */
     public void stopLookingAtKeys() {
         awaitedKeys.cancel();
         lookingAtKeys.set(false);
     }
 
-    /** Why the latest wish was not granted; empty if it was. */
+    /** Why the latest change could not be staged; empty if it was staged. */
     public ReadOnlyObjectProperty<Optional<StagingProblem>> problem() {
         return problem.getReadOnlyProperty();
     }
@@ -131,34 +131,31 @@ public final class StagedPlanViewModel {
     }
 
     /**
-     * Stages a plan of a wizard or a file: added to what is staged where both do no more than moving slots and letting nodes follow
-     * others, else in its place, which {@link #undo()} takes back.
+     * Stages a plan from a wizard or a file. It is merged with the staged plan if both only move slots and assign replicas. Otherwise it replaces it, which
+     * {@link #undo()} reverts.
      */
     public void stage(Plan plan) {
         edit((now, seen) -> Optional.of(merged(now, plan, seen.picture())));
     }
 
-    /** As {@link #stage(Plan)}, with the look at the cluster that it was planned from, so that none is taken again. */
+    /** As {@link #stage(Plan)}, with the survey that the plan was made from, so that no new one is needed. */
     public void stage(Plan plan, ClusterSurvey plannedFrom) {
         survey = Optional.of(plannedFrom);
         outdated = false;
         stage(plan);
     }
 
-    /** Stages that a master gets slots from their owners. */
+    /** Stages moving slots from their owners to a master. */
     public void stageSlots(SlotSet slots, NodeId target) {
         change(draft -> draft.withSlots(target, slots));
     }
 
-    /** Stages that a node follows a master. */
+    /** Stages making a node the replica of a master. */
     public void stageReplica(NodeId node, NodeId master) {
         change(draft -> draft.withReplica(node, master));
     }
 
-    /**
-     * Stages the way back from an operation that ended or stopped, in the place of what is staged: what the cluster shows of it counts, not
-     * what it was meant to do.
-     */
+    /** Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan. */
     public void stageWayBack(OperationState operation) {
         outdated = true;
         edit((now, seen) -> {
@@ -171,7 +168,7 @@ public final class StagedPlanViewModel {
         });
     }
 
-    /** Moves of the same pair of nodes in a row, as operations cut them, become one. */
+    /** Merges consecutive moves between the same two nodes, which operations split into steps. */
     private static Plan withWholeMoves(Plan plan) {
         List<PlanStep> steps = new ArrayList<>();
         for (PlanStep step : plan.steps()) {
@@ -196,7 +193,7 @@ public final class StagedPlanViewModel {
         return staged.get().filter(plan -> plan.plan().moves().contains(move)).isPresent();
     }
 
-    /** Lets a move have so many slots, as far as its source has them. */
+    /** Changes a move's number of slots, limited to what its source has. */
     void resize(SlotMove move, int count) {
         SlotSet slots = shares().resized(move, count);
         change(draft -> draft.without(move).withSlots(move.target(), slots));
@@ -214,12 +211,12 @@ public final class StagedPlanViewModel {
         change(draft -> draft.without(move));
     }
 
-    /** Takes out that a node follows another. */
+    /** Removes a node's replica assignment from the plan. */
     public void removeReplica(NodeId node) {
         change(draft -> draft.withoutReplica(node));
     }
 
-    /** Stages nothing any more, and stops looking. A lab ends the node that the plan would have added, and then there is no way back to the plan. */
+    /** Discards the staged plan and cancels the survey. A lab also ends the node that the plan would have added; the discard then cannot be undone. */
     public void clear() {
         stopLooking();
         stopLookingAtKeys();
@@ -260,7 +257,7 @@ public final class StagedPlanViewModel {
         show(before.flatMap(plan -> survey.map(seen -> StagedPlan.of(plan, seen.picture(), moment.moveRates()))));
     }
 
-    /** Looks at the cluster again; where what is staged is made of moves, it is planned again for the cluster as it is now. */
+    /** Surveys the cluster again. A staged plan that is an editable draft is replanned for the current state. */
     public void lookAgain() {
         outdated = true;
         edit((now, seen) -> {
@@ -269,7 +266,7 @@ public final class StagedPlanViewModel {
         });
     }
 
-    /** Forgets the wishes for which the cluster is being looked at. */
+    /** Cancels the survey, and drops the changes that were waiting for it. */
     public void stopLooking() {
         look.cancel();
         awaited.cancel();
@@ -281,12 +278,12 @@ public final class StagedPlanViewModel {
         problem.set(Optional.empty());
     }
 
-    /** Tells what went wrong with a plan outside of here, as with its file. */
+    /** Shows a problem with a plan that occurred elsewhere, for example with its file. */
     public void tell(StagingProblem trouble) {
         problem.set(Optional.of(trouble));
     }
 
-    /** The plan was begun: nothing is staged any more, and the cluster will not be as it was. */
+    /** Called when the plan has started: clears the staged plan and the survey, which will be out of date. */
     void begun() {
         movedByServers = staged.get()
                 .filter(one -> one.preview().risks().stream()
@@ -385,7 +382,7 @@ public final class StagedPlanViewModel {
         lookAtKeys();
     }
 
-    /** The preview is there at once; what only the slots that move can tell is added when it is known. */
+    /** Scans the slots that move in the background. The preview is shown at once, and gets the results when they arrive. */
     private void lookAtKeys() {
         stopLookingAtKeys();
         Optional<Plan> plan = staged.get()
@@ -417,7 +414,7 @@ public final class StagedPlanViewModel {
         undoable.set(true);
     }
 
-    /** Whether it still shows the cluster as the window sees it. */
+    /** Whether a survey is recent and still matches the cluster as the window sees it. */
     private boolean isFresh(ClusterSurvey seen) {
         Optional<Deployment> deployment = moment.deployment().get();
         boolean isYoung = deployment.isPresent() && deployment.get().nowMicros() - seen.timeMicros() < FRESH_MICROS;
@@ -431,7 +428,7 @@ public final class StagedPlanViewModel {
                                 holdsAsMuch(node.getKey(), node.getValue().keys()));
     }
 
-    /** Whether a node has not got or lost so many keys that the figures of a preview would be wrong. */
+    /** Whether a node's key count is still close enough to the surveyed one for the figures of a preview. */
     private boolean holdsAsMuch(NodeId node, long keysThen) {
         NodeStatus now = moment.snapshot().get().nodes().get(node);
         return now == null || !now.reachable() || Math.abs(now.keys() - keysThen) <= keysThen * TYPICAL_GROWTH;
@@ -450,8 +447,8 @@ public final class StagedPlanViewModel {
                 staged.get().isPresent() && moment.live().get() && !now.nodes().isEmpty();
         if (counts && !isSame(now, compared)) {
             compared = now;
-            // a plan is made from what each node says of itself: the others may name the old owner of a slot that it
-            // disclaims
+            // a plan is made from each node's view of itself: other nodes may still name the old owner of a slot that
+            // it disclaims
             ClusterTopology merged = ClusterObservation.mergedTopology(snapshot);
             staged.get().map(plan -> plan.seenWith(merged)).ifPresent(plan -> staged.set(Optional.of(plan)));
         }

@@ -25,7 +25,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 
-/** What is staged: its amounts, the details, and at the bottom what can be done about it. */
+/** Shows the staged plan: its totals, the details, and buttons at the bottom. */
 final class StagedView extends VBox {
     private final StripContext context;
     private final OperationsViewModel model;
@@ -87,7 +87,7 @@ final class StagedView extends VBox {
                 parts.addAll(List.of(body, pace));
             }
             plan.get().harms().forEach(harm -> parts.add(consent(harm)));
-            // the way to operate goes away when it is pressed: above the last row, it moves nothing under the pointer
+            // the operate-mode button disappears when pressed; above the last row, that moves nothing under the pointer
             parts.addAll(List.of(operate, buttons(plan.get())));
             getChildren().setAll(parts);
             if (getScene() != null && getScene().getFocusOwner() instanceof SlotCountField) {
@@ -193,7 +193,7 @@ final class StagedView extends VBox {
         return pills;
     }
 
-    /** Whether the plan can be applied now changes with more than the plan: called once per frame. */
+    /** Updates the Apply button. Called once per frame, because its state depends on more than the plan. */
     void update() {
         Optional<Obstacle> obstacle = model.toApply();
         boolean starting = model.starting().get();

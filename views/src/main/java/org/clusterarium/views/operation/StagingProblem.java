@@ -8,9 +8,9 @@ public record StagingProblem(Kind kind, Optional<Reason> reason) {
 
     /** What did not work. */
     public enum Kind {
-        /** The deployment cannot be changed: there is no port to do it. */
+        /** The deployment does not support operations. */
         NO_OPERATIONS,
-        /** The cluster could not be looked at. */
+        /** The cluster could not be surveyed. */
         SURVEY_FAILED,
         /** What was asked for cannot be planned. */
         IMPOSSIBLE,

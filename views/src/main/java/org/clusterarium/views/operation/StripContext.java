@@ -25,9 +25,9 @@ import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * What the parts of the strip share: texts, names of nodes, and the ways out of the package.
+ * What the parts of the strip share: texts, names of nodes, and callbacks into the rest of the window.
  *
- * @param operate switches the connection so that it may be changed
+ * @param operate switches the connection to operate mode
  * @param save saves a plan as a file; empty where there are no files
  * @param rehearse stages a plan on a simulated copy of the cluster; empty where there can be none
  */
@@ -52,7 +52,7 @@ public record StripContext(
         return new PlanStoryBuilder(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
     }
 
-    /** The sign and the name of a node that the plan knows, be it a newcomer. */
+    /** The glyph and the name of a node of the plan, including one that has not joined yet. */
     HBox tag(Plan plan, NodeId node) {
         boolean master = moment.snapshot()
                 .get()
@@ -113,7 +113,7 @@ public record StripContext(
         return button;
     }
 
-    /** A control that cannot be used says why: its holder has the tooltip, for disabled controls show none. */
+    /** Disables a button if there is an obstacle, and shows the reason as a tooltip. The holder has it too, because disabled controls show none. */
     static void allow(HBox holder, Button button, Optional<String> obstacle, String help) {
         button.setDisable(obstacle.isPresent());
         Reasons.explain(holder, button, obstacle.orElse(help));

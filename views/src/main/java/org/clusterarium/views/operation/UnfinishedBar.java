@@ -83,7 +83,7 @@ final class UnfinishedBar extends VBox {
                         .add(RunningView.note(Tone.DANGER, "mdi2a-alert-octagon", "", words.problem(problem))));
     }
 
-    /** The mode may change under it: called once per frame. */
+    /** Rebuilds the bar if the connection's mode has changed. Called once per frame. */
     void update() {
         if (!getChildren().isEmpty() && !model.toChange().equals(shown)) {
             build();

@@ -25,7 +25,7 @@ public final class UnfinishedOperationsViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
 
-    /** @param onBegun called when one of them goes on or back */
+    /** @param onBegun called when an operation is resumed or rolled back */
     UnfinishedOperationsViewModel(MomentViewModel moment, Executor windowThread, Runnable onBegun) {
         this.moment = moment;
         question = new LatestRequest(windowThread);
@@ -37,7 +37,7 @@ public final class UnfinishedOperationsViewModel {
         });
     }
 
-    /** Those that wait for a decision, the newest first. */
+    /** The operations that wait for a decision, the newest first. */
     public ReadOnlyObjectProperty<List<UnfinishedOperation>> left() {
         return left.getReadOnlyProperty();
     }
@@ -65,7 +65,7 @@ public final class UnfinishedOperationsViewModel {
         decide(port -> port.leave(operation.id()));
     }
 
-    /** Asks the port again; a port that cannot tell yet counts as having nothing to tell. */
+    /** Reloads the unfinished operations. A failure is ignored, as if there were none. */
     void ask() {
         question.cancel();
         busy.set(false);

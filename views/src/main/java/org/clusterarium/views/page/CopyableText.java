@@ -3,7 +3,7 @@ package org.clusterarium.views.page;
 import javafx.scene.control.TextArea;
 import javafx.scene.text.Text;
 
-/** Words that are wrapped, and that the user can select and copy. As high as they need to be. */
+/** Wrapped text that the user can select and copy. Its height fits its content. */
 public final class CopyableText extends TextArea {
     public CopyableText(String text) {
         super(text);

@@ -20,8 +20,8 @@ import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * A page. It begins with its answer, in the largest letters. A line below says what it means. Then come tools, and the evidence, which takes the room that is
- * left. Details of what the user has chosen stand in a column at the right, which the cross or Esc closes.
+ * The common page layout: a headline, an explanation, a toolbar, and a body that takes the remaining room. Details of the selection open in a column at the right,
+ * which its close button or Esc closes.
  */
 public final class PageView extends VBox {
     /** The column's share of the width of the page, within the limits of Page.css. */
@@ -37,7 +37,7 @@ public final class PageView extends VBox {
     private final HBox below = Parts.row("page-below", main);
     private Runnable onClose = () -> {};
 
-    /** @param body the evidence */
+    /** @param body the page's main content */
     public PageView(Node body, Locale language) {
         texts = Messages.of(PageView.class, "Page", language);
         getStyleClass().add("page");
@@ -67,7 +67,7 @@ public final class PageView extends VBox {
     }
 
     /**
-     * Puts the answer into words.
+     * Sets the headline.
      *
      * @param next what it means and what to do; may be empty
      */
@@ -76,13 +76,13 @@ public final class PageView extends VBox {
         Parts.showText(detail, next);
     }
 
-    /** What is missing or worth knowing besides, a line each. They can be selected and copied. */
+    /** Shows notes about missing data or other remarks, one per line. They can be selected and copied. */
     public void note(List<String> lines) {
         notes.getChildren().setAll(lines.stream().map(CopyableText::new).toList());
         Parts.show(notes, !lines.isEmpty());
     }
 
-    /** Controls between the answer and the evidence; those after {@link Parts#gap()} stand at the right. */
+    /** Sets the toolbar between the headline and the body; controls after {@link Parts#gap()} stand at the right. */
     public void tools(Node... controls) {
         tools.getChildren().setAll(controls);
         Parts.show(tools, true);
@@ -116,7 +116,7 @@ public final class PageView extends VBox {
         onClose.run();
     }
 
-    /** What is done when the user has closed the column, such as to choose no row any more. */
+    /** Sets the action that runs when the details column is closed, such as clearing the selection. */
     public void setOnClose(Runnable action) {
         onClose = action;
     }

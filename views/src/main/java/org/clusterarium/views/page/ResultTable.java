@@ -49,7 +49,7 @@ public final class ResultTable extends TableView<List<Object>> {
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
     private static final long DAY_SECONDS = 86_400;
     private static final double PADDING_EM = 1.8;
-    /** As Page.css has it, with its gap. */
+    /** The width of a bar including its gap, as in Page.css. */
     private static final double BAR_EM = 5.2;
 
     private static final double SHORTEST_EM = 3;
@@ -69,7 +69,7 @@ public final class ResultTable extends TableView<List<Object>> {
     private boolean isWithinDay;
     private double[] neededEm = {};
     private boolean isRenewing;
-    /** Has the font of the table, at every zoom. */
+    /** A hidden label that supplies the table's font at every zoom. */
     private final Label ruler = new Label();
 
     public ResultTable(InvestigationWords words) {
@@ -135,7 +135,7 @@ public final class ResultTable extends TableView<List<Object>> {
         isWithinDay = times.getMin() > Instant.now().getEpochSecond() - DAY_SECONDS;
     }
 
-    /** Lets these rows stand out from the next result on, because the answer of the page is about them. */
+    /** Highlights these rows from the next result on, because the page's headline is about them. */
     public void mark(Set<List<Object>> some) {
         marked = some;
     }
@@ -154,7 +154,7 @@ public final class ResultTable extends TableView<List<Object>> {
         }
     }
 
-    /** What happens when the user chooses a row. A row that stays chosen while others come is not chosen again. */
+    /** Sets the action for a row that the user selects. It does not run for a selection that is restored after a refresh. */
     public void setOnChoose(Consumer<List<Object>> action) {
         getSelectionModel().selectedItemProperty().subscribe(row -> {
             if (row != null && !isRenewing) {
@@ -180,7 +180,7 @@ public final class ResultTable extends TableView<List<Object>> {
         return String.join("\t", cells);
     }
 
-    /** Without columns that have nothing to tell. */
+    /** Creates the columns, except those whose values are all unknown. */
     private List<TableColumn<List<Object>, Object>> columns(Table table) {
         List<TableColumn<List<Object>, Object>> columns = new ArrayList<>();
         for (int i = 0; i < table.columns().size(); i++) {
@@ -206,7 +206,7 @@ public final class ResultTable extends TableView<List<Object>> {
         }
         if (isNumber(what)) {
             column.getStyleClass().add("align-right");
-            // who sorts by a figure wants the highest first
+            // a user who sorts by a figure wants the highest first
             column.setSortType(TableColumn.SortType.DESCENDING);
         }
         column.setUserData(at);
@@ -232,7 +232,7 @@ public final class ResultTable extends TableView<List<Object>> {
         fit();
     }
 
-    /** In bold letters, which are the wider ones. */
+    /** The width of a text in em, measured in bold because that is wider. */
     private double em(String text) {
         Text measured = new Text(text);
         measured.setFont(Font.font(

@@ -27,7 +27,7 @@ public final class Segments<T> extends SegmentedButton {
         getButtons().forEach(button -> button.setSelected(value.equals(button.getUserData())));
     }
 
-    /** Offers these values. If they are those of before, the buttons stay. */
+    /** Offers these values. If they are unchanged, the buttons are kept. */
     public void offer(List<T> values, T pressed) {
         if (!getButtons().stream().map(Node::getUserData).toList().equals(values)) {
             getToggleGroup().getToggles().clear();

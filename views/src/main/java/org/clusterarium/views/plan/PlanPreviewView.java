@@ -72,7 +72,7 @@ public final class PlanPreviewView extends VBox {
         return row;
     }
 
-    /** The risks alone, for a place that shows the rest in its own way. */
+    /** Only the risks, for a view that lays out the other parts itself. */
     public Node warnings(PlanStory story) {
         return Parts.column("plan-list", risks(story), reason(story.examined()));
     }
@@ -102,7 +102,7 @@ public final class PlanPreviewView extends VBox {
         return grid;
     }
 
-    /** The nodes alone, for a place that shows the rest in its own way. */
+    /** Only the nodes, for a view that lays out the other parts itself. */
     public Region nodes(PlanStory story) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("plan-nodes");
@@ -213,7 +213,7 @@ public final class PlanPreviewView extends VBox {
             place(after, slotsAfter, height * (THIN + GAP), height * (1 - THIN - GAP));
         }
 
-        /** Even a single slot is seen. */
+        /** Sizes a bar, at least 2 pixels wide so that even a single slot is visible. */
         private void place(Region bar, int slots, double y, double height) {
             double width = slots == 0 ? 0 : Math.max(2, getWidth() * slots * scale);
             bar.setVisible(slots > 0);

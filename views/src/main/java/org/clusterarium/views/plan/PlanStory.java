@@ -11,12 +11,12 @@ import org.clusterarium.model.topology.NodeId;
  *
  * @param figures how much is moved and how long it takes
  * @param nodes those that change, and the others where there are few
- * @param unchanged so many nodes were left out of these
+ * @param unchanged how many unchanged nodes are left out of that list
  * @param steps in order
  * @param warnings the worst first
  * @param examined which checks are behind the warnings, as a sentence
- * @param keysSeen whether there can be no further ones that only a look at the keys would tell
- * @param hosts on which the nodes will live, by node, where the plan decides about that: the nodes are in the order of their hosts then; else empty
+ * @param keysSeen whether the warnings are complete, so that a key scan would add none
+ * @param hosts each node's host if the plan places the nodes, which are then ordered by host; otherwise empty
  */
 public record PlanStory(
         List<Figure> figures,
@@ -31,23 +31,23 @@ public record PlanStory(
     public record Figure(String value, String unit) {}
 
     /**
-     * What is done.
+     * A step of the plan.
      *
      * @param text one sentence
-     * @param why one more, where there is a reason to tell
+     * @param why a second sentence with the reason, if there is one
      */
     public record Step(String text, Optional<String> why) {}
 
     /**
      * A node before and after.
      *
-     * @param master whether it is one afterwards; one that leaves: whether it was
+     * @param master whether it is a master afterwards; for a node that leaves, whether it was
      * @param shard number of its shard by colour, -1 for none
      * @param before slots before, 0 … 16384
      * @param after slots after, 0 … 16384
      * @param change what becomes of it, in words
      * @param load its part of a load that is shared, before and after, in words
-     * @param changed whether anything does
+     * @param changed whether the plan changes it
      */
     public record NodeLine(
             NodeId id,

@@ -29,7 +29,7 @@ import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 
-/** Tells a plan and its preview in the words of a language. Needs no toolkit. */
+/** Builds the localized {@link PlanStory} of a plan and its preview. Needs no toolkit. */
 public final class PlanStoryBuilder {
     /** With so few nodes in all, the unchanged ones are shown as well. */
     private static final int SMALL_CLUSTER = 8;
@@ -40,7 +40,7 @@ public final class PlanStoryBuilder {
     private final Messages texts;
     private final Quantities quantities;
 
-    /** @param shards by which the window colours nodes now */
+    /** @param shards the numbering by which the window colours nodes now */
     public PlanStoryBuilder(NodeNames names, ShardNumbering shards, Locale language) {
         this.names = names;
         this.shards = shards;
@@ -96,7 +96,7 @@ public final class PlanStoryBuilder {
                 hosts);
     }
 
-    /** Where the nodes of a new cluster are: whether it survives the loss of a host is decided with it. */
+    /** The host of each node of a new cluster; the placement decides whether it survives the loss of a host. Empty for other plans. */
     private static Map<NodeId, String> hosts(Plan plan) {
         return plan.kind() == PlanKind.CREATE
                 ? plan.nodes().stream().collect(Collectors.toMap(PlannedNode::id, PlannedNode::host))
@@ -173,7 +173,7 @@ public final class PlanStoryBuilder {
         return risk instanceof Risk.Irreversible(PlanStep step) && !(step instanceof PlanStep.Forget);
     }
 
-    /** What cannot be taken back is one warning, however many steps it is about. */
+    /** Turns risks into warnings. Irreversible steps, except forgetting a node, are combined into one warning. */
     private List<Warning> warnings(List<Risk> risks, PlanWords words) {
         List<Warning> warnings = new ArrayList<>();
         for (Risk risk : risks) {

@@ -23,6 +23,6 @@ public sealed interface Block {
      */
     record Figure(String svg, Grid figures) implements Block {}
 
-    /** @param html a whole page of this program, which runs by itself */
+    /** @param html a self-contained web page made by this program */
     record Page(String title, String html) implements Block {}
 }

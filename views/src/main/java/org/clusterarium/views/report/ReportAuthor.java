@@ -44,9 +44,9 @@ public final class ReportAuthor {
     }
 
     /**
-     * The whole file.
+     * Returns the content of the report file.
      *
-     * @param zone in which times are told
+     * @param zone the time zone for displayed times
      */
     public static String write(
             ReportFacts facts, ReportFacts.Replay replay, ReportFormat format, Locale language, ZoneId zone) {

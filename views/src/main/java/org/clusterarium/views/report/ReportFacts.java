@@ -12,7 +12,7 @@ import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.views.history.Review;
 
 /**
- * All that a report tells.
+ * The data of a report.
  *
  * @param name of the deployment
  * @param review of the period, with the first chart
@@ -29,7 +29,7 @@ public record ReportFacts(
         DeploymentSnapshot state,
         Health health,
         Optional<Differences> configuration) {
-    /** @param asked servers that told their configuration */
+    /** @param asked how many servers reported their configuration */
     public record Differences(int asked, List<ConfigurationComparison.Option> options) {}
 
     /** What a report shows of one incident. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.text.PlainText;
 
-/** How a report is written down. */
+/** The file format of a report. */
 public enum ReportFormat {
     /** One file that needs no network, with charts and the replay. */
     HTML,

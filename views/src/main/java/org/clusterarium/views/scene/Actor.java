@@ -8,14 +8,14 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.theme.Token;
 
 /**
- * A server or a Sentinel as the picture tells of it.
+ * A server or a Sentinel as the topology picture shows it.
  *
  * @param shard number from 0, or -1 for none
  * @param isDown whether it is known to be off, or to give no answer
  * @param slots that it claims, also if another master does
  * @param role the first line beside it
  * @param note the second line: the one thing that matters now
- * @param timer one that runs and will change something
+ * @param timer a running timeout whose expiry will change something
  */
 public record Actor(
         NodeId id,

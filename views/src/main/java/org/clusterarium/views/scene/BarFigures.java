@@ -30,7 +30,7 @@ final class BarFigures {
     private static final double PADDING = 9;
     private static final double CORNER = 3;
     private static final double MIN_LABELLED = 36;
-    /** Trouble in a single slot must be seen. */
+    /** The minimum width of a refusing range, so that even a single slot is visible. */
     private static final double MIN_TROUBLE_WIDTH = 5;
 
     private final SlotBar bar;
@@ -79,7 +79,7 @@ final class BarFigures {
         return slots.ranges().stream().filter(bar::shows);
     }
 
-    /** Neighbours keep a gap where they can afford one. */
+    /** The box of a range, with a gap to its neighbours if it is wide enough. */
     private Box piece(SlotRange range, double minWidth) {
         Box part = bar.part(range, minWidth);
         return part.width() > 4 * CORNER
@@ -122,7 +122,7 @@ final class BarFigures {
         figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.TEXT), 2).dashed(dash)));
     }
 
-    /** With a handle at each end. */
+    /** Outlines a selected range, with a handle at each end. */
     private void selection(SlotRange range) {
         outline(range, 0);
         Box part = bar.part(range, 2);

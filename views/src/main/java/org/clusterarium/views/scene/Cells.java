@@ -12,7 +12,7 @@ import org.clusterarium.views.scene.Layout.Spot;
 final class Cells {
     private static final double MAX_CELL = 30;
     private static final double MIN_CELL = 3;
-    /** Smaller cells need the room of the hosts' names. */
+    /** With smaller cells, the hosts' names are left out to save room. */
     private static final double MIN_NAMED_CELL = 12;
 
     private static final int MAX_ACROSS = 10;

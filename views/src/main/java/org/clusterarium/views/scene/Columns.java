@@ -11,9 +11,9 @@ import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Layout.Group;
 import org.clusterarium.views.scene.Layout.Spot;
 
-/** Puts boxes of nodes side by side. It tries several grids, and takes the one with the largest nodes that still have room for their words. */
+/** Lays out boxes of nodes side by side. Tries several grids and picks the one with the largest nodes that still have room for captions. */
 final class Columns {
-    /** Between two boxes; wide enough for the button that cuts their link. */
+    /** The gap between two boxes; wide enough for the button that cuts their link. */
     static final double GAP = 24;
 
     private static final double NARROW_GAP = 4;
@@ -23,7 +23,7 @@ final class Columns {
     private static final double LINE = Face.TEXT.lineHeight();
     private static final double CAPTION_WIDTH = 108;
     static final double MIN_CAPTION_WIDTH = 64;
-    /** From a node to its words: the ring of a timer passes between them. */
+    /** The space between a node and its caption. It leaves room for a timer's ring. */
     private static final double MARGIN = 11;
 
     private static final double MIN_SHARD_WIDTH = 16;
@@ -40,11 +40,11 @@ final class Columns {
     private enum Caption {
         BESIDE,
         BELOW,
-        /** As far as there is room. */
+        /** Small nodes, with as many caption lines as fit. */
         SPARSE
     }
 
-    /** @param perTier boxes beside each other; further ones stand below them */
+    /** @param perTier the number of boxes side by side; further boxes wrap to the next tier */
     private record Grid(int perTier, int rows, double gap, double tierHeight, double cellWidth, double cellHeight) {}
 
     private record Choice(Grid grid, Caption caption, double radius, double score) {}
@@ -89,7 +89,7 @@ final class Columns {
         return choices.stream().max(Comparator.comparingDouble(Choice::score)).orElseThrow();
     }
 
-    /** What the eye reads best: masters above replicas, and the nodes of a box in one column. It counts like so many pixels of radius. */
+    /** A score bonus, in pixels of radius, for readable grids: masters above replicas, and the nodes of a box in one column. */
     private double preference(int tiers, int rows, int most) {
         if (columns.getFirst().host().isEmpty()) {
             // a shard must stand below its slots
@@ -134,7 +134,7 @@ final class Columns {
         double below = width < MIN_CAPTION_WIDTH
                 ? 0
                 : Math.min(MAX_RADIUS, Math.min((height - 2 * LINE - 2 * MARGIN) / 2, width * 0.26));
-        // in a single row, the arrows would run through words beside the nodes
+        // in a single row, the arrows would cross captions beside the nodes
         boolean isBelow = grid.rows() == 1 && grid.perTier() == columns.size()
                 ? below >= Math.min(beside, MIN_CAPTIONED_RADIUS)
                 : below > beside + MARGIN / 2 || beside < MIN_CAPTIONED_RADIUS;
@@ -192,7 +192,7 @@ final class Columns {
                 grid.cellHeight());
     }
 
-    /** @param isAbove whether its words stand above it, if they do not stand beside it: Sentinels send their messages downwards */
+    /** @param isAbove whether a caption that is not beside the node goes above it; set for Sentinels, whose messages travel downwards */
     private Spot spot(NodeId id, Box cell, Choice choice, boolean isAbove) {
         double radius = choice.radius();
         boolean isFirstRow = cell.top() <= area.top() + NARROW_GAP;

@@ -3,10 +3,10 @@ package org.clusterarium.views.scene;
 /**
  * A quadratic curve between two points, in pixels.
  *
- * @param controlX of the point that bends it; on the straight line for a straight one
+ * @param controlX x of the control point, which lies on the line between the ends if the curve is straight
  */
 public record Curve(double fromX, double fromY, double controlX, double controlY, double toX, double toY) {
-    /** A curve whose middle is so far to the left of the straight line (seen from its start; negative: to the right). */
+    /** A curve whose middle is {@code bow} pixels left of the straight line, seen from its start. A negative value bends it to the right. */
     static Curve bowed(double fromX, double fromY, double toX, double toY, double bow) {
         double length = Math.max(1, Math.hypot(toX - fromX, toY - fromY));
         double normalX = (toY - fromY) / length;
@@ -43,7 +43,7 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
         return new Curve(xAt(start), yAt(start), x, y, xAt(end), yAt(end));
     }
 
-    /** Where it leaves a disc around its start, from 0 to 0.45. A bent curve does so sooner than a straight one. */
+    /** The parameter t (0 to 0.45) at which the curve exits a disc around its start. A bent curve exits sooner than a straight one. */
     private double leaves(double radius) {
         double inside = 0;
         double outside = 0.45;

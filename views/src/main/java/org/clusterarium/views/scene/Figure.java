@@ -36,7 +36,7 @@ public sealed interface Figure {
             return new Style(fill, stroke, width, length);
         }
 
-        /** Between two dashes. */
+        /** The length of the gap between two dashes. */
         public double gap() {
             return Math.max(Math.min(4, 2 * dash), 2 * width - 2);
         }
@@ -46,7 +46,7 @@ public sealed interface Figure {
         }
     }
 
-    /** The kinds of type. None is smaller than 13 pixels. */
+    /** The font styles. None is smaller than 13 pixels. */
     enum Face {
         TEXT(13, false),
         BOLD(13, true),
@@ -74,7 +74,7 @@ public sealed interface Figure {
         }
     }
 
-    /** A rectangle whose corners have this radius. */
+    /** A rounded rectangle; {@code corner} is the radius of its corners. */
     record Rect(Box box, double corner, Style style) implements Figure {}
 
     /** Diagonal lines that fill a rectangle. */
@@ -106,17 +106,17 @@ public sealed interface Figure {
     record Stroke(Curve curve, Style style, boolean hasHead) implements Figure {
         private static final double HEAD_WIDTHS = 2.6;
 
-        /** From the centre of the head to its tip; 0 without a head. */
+        /** The distance from the centre of the arrowhead to its tip; 0 without a head. */
         public double head() {
             return hasHead ? HEAD_WIDTHS * Math.max(2, style.width()) : 0;
         }
 
-        /** The line ends at the centre of its head, so that the tip stays sharp. */
+        /** The x at which the line ends: the centre of the arrowhead, so that the tip stays sharp. */
         public double endX() {
             return curve.toX() - head() * Math.cos(curve.endAngle());
         }
 
-        /** As {@link #endX}. */
+        /** The y at which the line ends; see {@link #endX}. */
         public double endY() {
             return curve.toY() - head() * Math.sin(curve.endAngle());
         }
@@ -170,7 +170,7 @@ public sealed interface Figure {
             return y >= top() && y <= bottom() && x >= at(y).left() && x <= at(y).right();
         }
 
-        /** Slow at both ends; from 0 … 1 to 0 … 1. */
+        /** Ease-in, ease-out function; maps 0 … 1 to 0 … 1. */
         static double ease(double fraction) {
             double t = Math.clamp(fraction, 0.0, 1.0);
             return t * t * (3 - 2 * t);

@@ -11,14 +11,14 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.SlotReadings;
 
 /**
- * What the user points at, has chosen, or is about to do.
+ * The user's state in the live view: hover, selection, zoom, pending plan and display options.
  *
- * @param slots chosen to be moved
- * @param slot the one slot that is selected, or -1
+ * @param slots the slots selected to be moved
+ * @param slot the single selected slot, or -1
  * @param zoomed the slots that fill the width of the bar
- * @param plan the one that waits for Apply
+ * @param plan the previewed plan that waits for Apply
  * @param byHost whether 13 to 60 nodes are grouped by host instead of by shard
- * @param heat what the slots hold, if the user has asked for it
+ * @param heat the slot readings for the heat map, if the user has requested them
  * @param reducesMotion whether ribbons jump instead of swinging
  */
 public record Focus(
@@ -36,7 +36,7 @@ public record Focus(
     /** The whole bar. */
     public static final SlotRange ALL_SLOTS = new SlotRange(0, HashSlot.COUNT - 1);
 
-    /** The user has touched nothing. */
+    /** The initial state: nothing is selected, hovered or zoomed. */
     public static final Focus NONE = new Focus(
             Optional.empty(),
             Optional.empty(),

@@ -75,7 +75,7 @@ final class HostFigures {
         return switches;
     }
 
-    /** Whether a label counts the seconds. */
+    /** Whether a host's label shows a running time in seconds. */
     boolean isCounting() {
         return isCounting;
     }
@@ -170,7 +170,7 @@ final class HostFigures {
         }
     }
 
-    /** The gap at the left of a host. A cut there separates all hosts before it from all others. */
+    /** Draws the cut mark and adds the button in the gap left of a host. A cut there separates the hosts on the left from those on the right. */
     private void link(List<Group> groups, int right) {
         Box before = groups.get(right - 1).box();
         Box gap =
@@ -193,7 +193,7 @@ final class HostFigures {
         }
     }
 
-    /** Cuts or connects one gap, and keeps the others. A lab has two sides only, so all hosts at the left change sides. */
+    /** The fault that toggles the cut at one gap and keeps the other gaps. A lab's partition has only two sides, so all hosts on the left change sides. */
     static Fault turning(List<String> names, int right, Set<String> cut) {
         List<String> one = names.stream()
                 .filter(name -> cut.contains(name) != (names.indexOf(name) < right))

@@ -17,7 +17,7 @@ import org.clusterarium.views.scene.Figure.Rect;
 import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.theme.Token;
 
-/** Draws the key that the user follows: a mark at its slot, the command and its answers on their way, and a tag at each node that has the key. */
+/** Draws the key that the user follows: a mark at its slot, the command and its replies in flight, and a tag at each node that has the key. */
 final class KeyFigures {
     private static final double HEIGHT = 22;
     private static final double PADDING = 8;
@@ -77,7 +77,7 @@ final class KeyFigures {
         return new Point(scene.bounds().left() + CLIENT_X, scene.bounds().top() + HEIGHT / 2);
     }
 
-    /** At the lower edge of the node, where it covers neither its name nor its ribbon. */
+    /** The position of a node's tag: at its lower edge, where the tag covers neither the name nor the ribbon. */
     private Optional<Point> tagOf(NodeId node) {
         return scene.layout()
                 .spot(node)
@@ -139,7 +139,7 @@ final class KeyFigures {
         }
     }
 
-    /** A node that is paused keeps the command. */
+    /** Draws a command that is still pending at its node, for example because the node is paused. */
     private void drawWaiting() {
         if (trail.latest().reply() == KeyReply.PENDING && nowMicros >= journey.endMicros()) {
             add(

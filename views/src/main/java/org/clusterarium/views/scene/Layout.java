@@ -12,21 +12,21 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.WordPlaces.Box;
 
 /**
- * Where the parts of a scene stand.
+ * The positions of the boxes and nodes of a scene.
  *
  * @param groups the boxes around hosts or shards
- * @param spots a node that is drawn in full above the cells has two: its cell first
+ * @param spots the node positions; a node that is also drawn in full above the cells has two, its cell first
  * @param byId the larger spot of each node
  */
 public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Map<NodeId, Spot> byId) {
-    /** More nodes are grouped by shard, unless the user wants hosts. */
+    /** Above this number, nodes are grouped by shard, unless the user chooses grouping by host. */
     public static final int MAX_BY_HOST = 12;
-    /** More nodes are cells. */
+    /** Above this number, nodes are drawn as small cells. */
     public static final int MAX_IN_FULL = 60;
 
     private static final double TYPICAL_WORDS = 84;
 
-    /** What the boxes are. */
+    /** How nodes are grouped into boxes. */
     public enum Grouping {
         HOSTS,
         SHARDS,
@@ -47,14 +47,14 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
     }
 
     /**
-     * The place of a node.
+     * The position of a node.
      *
      * @param caption room for two lines of text; it may be too small for any
-     * @param align of that text: 0 left, 0.5 centre, 1 right
-     * @param laneTop from this height on, its ribbon passes beside other nodes; its own y if none stands above it
+     * @param align the caption's alignment: 0 left, 0.5 centre, 1 right
+     * @param laneTop the y from which its ribbon passes beside other nodes; the node's own y if no node is above it
      */
     public record Spot(NodeId id, double x, double y, double radius, Box caption, double align, double laneTop) {
-        /** A hand needs this much around the smallest cell. */
+        /** Extra hit area around a node, so that even the smallest cell can be clicked. */
         private static final double TOLERANCE = 3;
 
         boolean contains(double pointX, double pointY) {
@@ -78,17 +78,17 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         return Optional.ofNullable(byId.get(node));
     }
 
-    /** Whether the node is in the picture, and more than a cell. */
+    /** Whether the node is drawn at full size, not only as a cell. */
     boolean isInFull(NodeId node) {
         return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
     }
 
-    /** The height of the footers of the lowest boxes. Their buttons stand there, so no line may. */
+    /** The height of the footers of the lowest boxes. They hold buttons, so lines must not cross them. */
     double footerHeight() {
         return groups.isEmpty() ? 0 : groups.getLast().footer().height();
     }
 
-    /** Where words usually stand. It does not depend on the words, so that arrows stay still when those change. */
+    /** The areas that captions and box names typically cover. They do not depend on the text, so that arrows stay still when it changes. */
     List<Box> wordRooms() {
         Stream<Box> captions =
                 byId.values().stream().filter(spot -> isInFull(spot.id())).map(Spot::usualCaption);

@@ -18,9 +18,9 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** Draws the lines between nodes that stand still: replication, the master that each Sentinel names, and the nodes that have met in a new cluster. */
+/** Draws the static lines between nodes: replication, each Sentinel to the master it reports, and the nodes that have met in a new cluster. */
 final class LinkFigures {
-    /** Among more nodes that are grouped by host, only the arrows of one are drawn. */
+    /** With more nodes than this, grouped by host, only the arrows of the hovered or selected node are drawn. */
     private static final int MAX_ALL_ARROWS = 20;
 
     private final Moment moment;
@@ -73,7 +73,7 @@ final class LinkFigures {
         });
     }
 
-    /** Two opinions are seen as lines to two servers. */
+    /** Draws a line from a Sentinel to each master it reports. Sentinels that disagree thus point to different servers. */
     private void watching(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
             Style line = events.verdict(sentinel, master.instance()) == InstanceReport.DownState.UP
@@ -86,7 +86,7 @@ final class LinkFigures {
         }
     }
 
-    /** These lines tell something only while some nodes do not know each other. */
+    /** Draws a line from each node to every node it knows, but only while some nodes do not know each other yet. */
     private void acquaintances() {
         Map<NodeId, ClusterTopology> views = moment.snapshot().views();
         if (!moment.snapshot().topology().has(Capability.BUS)

@@ -26,7 +26,7 @@ import org.clusterarium.views.theme.Token;
 public final class LiveScene {
     private static final double MARGIN = 4;
     private static final double BAR_HEIGHT = 30;
-    /** Between the bar and the boxes, as a part of the height. */
+    /** The space between the bar and the boxes, as a fraction of the height. */
     private static final double RIBBON_SHARE = 0.13;
 
     private final Moment moment;
@@ -44,7 +44,7 @@ public final class LiveScene {
     private final List<Figure.Words> labels = new ArrayList<>();
     private boolean isSwinging;
 
-    /** Makes the scene of a moment for a screen. */
+    /** Builds the scene of a moment for a viewport. */
     public LiveScene(Moment moment, Focus focus, Viewport viewport) {
         this.moment = moment;
         words = new SceneWords(moment.snapshot(), viewport.language());
@@ -102,7 +102,7 @@ public final class LiveScene {
                 Math.max(1, bounds.bottom() - top));
     }
 
-    /** Outside the box of its host, a node names the host. Its shape tells its role. */
+    /** Adds a node's caption. Unless nodes are grouped by host, it shows the host instead of the role, which the shape already shows. */
     private void caption(Spot spot, NodeFigures nodes) {
         actor(spot.id()).filter(any -> layout.isInFull(spot.id())).ifPresent(actor -> {
             Actor.Phrase first = layout.grouping() == Layout.Grouping.HOSTS
@@ -147,7 +147,7 @@ public final class LiveScene {
         return bar.flatMap(shown -> new Ribbons(shown, layout).planned(slots, end, colour));
     }
 
-    /** What to paint first, in this order. It stays equal while nothing happens. */
+    /** The bottom layer, in painting order. It stays equal while nothing happens. */
     public List<Figure> figures() {
         return figures;
     }
@@ -157,7 +157,7 @@ public final class LiveScene {
         return labels;
     }
 
-    /** Where buttons stand. */
+    /** The buttons and their positions. */
     public List<Switch> switches() {
         return hosts.switches();
     }
@@ -170,7 +170,7 @@ public final class LiveScene {
         return layout;
     }
 
-    /** Empty outside a cluster. */
+    /** The slot bar; empty if the deployment is not a cluster. */
     public Optional<SlotBar> bar() {
         return bar;
     }
@@ -185,8 +185,8 @@ public final class LiveScene {
     }
 
     /**
-     * Among many nodes, the one whose messages are worth showing: the replica that stands for election or has just won one. Without an election it is the first
-     * node that runs. Cells are too small for messages that tell nothing.
+     * The node whose messages are shown in a large scene: an election's candidate or recent winner, or else the first running node. If nodes are drawn as cells,
+     * only an election selects a node.
      */
     public Optional<NodeId> protagonist() {
         return actors.keySet().stream()
@@ -205,12 +205,12 @@ public final class LiveScene {
         return !moment.faults().cutOff().isEmpty();
     }
 
-    /** Whether a label counts the seconds. */
+    /** Whether a label shows a running time in seconds. */
     public boolean isCounting() {
         return hosts.isCounting() || servers.isCounting();
     }
 
-    /** Whether a ribbon swings, so that the scene of the next frame is another one. */
+    /** Whether a ribbon is swinging to a promoted replica, so that the next frame needs a new scene. */
     public boolean isSwinging() {
         return isSwinging;
     }
@@ -230,7 +230,7 @@ public final class LiveScene {
                 .findFirst();
     }
 
-    /** The node whose shape, words, range of the bar or ribbon is at a point. */
+    /** The node whose shape, caption, range of the bar or ribbon is at a point. */
     public Optional<NodeId> nodeAt(double x, double y) {
         return layout.nodeAt(x, y)
                 .or(() -> layout.byId().values().stream()
@@ -245,7 +245,7 @@ public final class LiveScene {
                         .findFirst());
     }
 
-    /** The node that gets what is dropped at a point: as {@link #nodeAt}, or else the nearest master in that box. */
+    /** The drop target at a point: the result of {@link #nodeAt}, or else the nearest master in the box at that point. */
     public Optional<NodeId> targetAt(double x, double y) {
         return nodeAt(x, y)
                 .or(() -> layout.groupAt(x, y).stream()

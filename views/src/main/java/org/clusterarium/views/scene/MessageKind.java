@@ -4,21 +4,21 @@ import java.util.Locale;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.views.theme.Token;
 
-/** Messages of the bus and of Sentinels, as the legend tells them apart. Those of a failover stand in the order in which they are sent. */
+/** The kinds of cluster bus and Sentinel messages that the legend distinguishes. Failover messages are declared in the order in which they are sent. */
 public enum MessageKind {
     PING(Token.MESSAGE_PING),
     PONG(Token.MESSAGE_PONG),
     MEET(Token.MESSAGE_MEET),
     FAIL(Token.MESSAGE_FAIL),
-    /** A Sentinel asks another whether it holds a master for down. */
+    /** A Sentinel asks another whether it considers a master down. */
     IS_DOWN(Token.MESSAGE_UPDATE),
-    /** The other one does. */
+    /** A Sentinel replies that it also considers the master down. */
     DOWN(Token.MESSAGE_FAIL),
     AUTH_REQUEST(Token.MESSAGE_AUTH_REQUEST),
     AUTH_ACK(Token.MESSAGE_AUTH_ACK),
     /** The leader of the Sentinels sends REPLICAOF NO ONE. */
     PROMOTE(Token.MESSAGE_PUBLISH),
-    /** It tells another replica to follow the new master. */
+    /** The leader of the Sentinels reconfigures another replica to follow the new master. */
     FOLLOW(Token.MESSAGE_PUBLISH),
     UPDATE(Token.MESSAGE_UPDATE),
     /** Published messages, manual failover and modules. */
@@ -57,7 +57,7 @@ public enum MessageKind {
         return colour;
     }
 
-    /** Gossip is the murmur in the background; everything else changes something. */
+    /** Whether this is routine PING or PONG traffic. All other kinds change something. */
     public boolean isGossip() {
         return this == PING || this == PONG;
     }

@@ -16,11 +16,11 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 
-/** Picks the messages that are on their way at a moment from the timeline. */
+/** Selects from the timeline the messages that are in flight at a moment. */
 public final class MessageSource {
     /** More messages than this are drawn as the intensity of links. */
     private static final int MAX_PARTICLES = 500;
-    /** Among more nodes, only the messages of one are shown. */
+    /** With more nodes than this, only the messages of one node are shown. */
     private static final int MANY_NODES = 12;
 
     private static final long SECOND = 1_000_000;
@@ -28,10 +28,10 @@ public final class MessageSource {
     private final NodeTraffic ofObserved = new NodeTraffic();
 
     /**
-     * What the user wants to see.
+     * The user's display options for messages.
      *
-     * @param pointed the node that the user looks at
-     * @param hidden kinds that the legend has switched off
+     * @param pointed the hovered or selected node
+     * @param hidden the kinds that are switched off in the legend
      * @param asFlows whether lines replace the messages
      */
     public record Wishes(Optional<NodeId> pointed, Set<MessageKind> hidden, boolean asFlows) {}
@@ -45,7 +45,7 @@ public final class MessageSource {
                 .map(message -> ParticlePositions.step(message, nowMicros));
     }
 
-    /** @param messageMicros the time of the messages with words; see {@link SlowMotion} */
+    /** @param messageMicros the time at which labelled messages are drawn; see {@link SlowMotion} */
     public void addTo(Motion motion, Timeline timeline, long messageMicros, Wishes wishes) {
         long now = motion.nowMicros();
         List<BusTraffic> sent = sent(timeline, motion, messageMicros, wishes.pointed()).stream()
@@ -65,7 +65,7 @@ public final class MessageSource {
         }
     }
 
-    /** Among many nodes those of one: that which the user looks at, or else the scene's protagonist. */
+    /** The recent bus messages. With many nodes, only those of the hovered or selected node, or else of the scene's featured node. */
     private List<BusTraffic> sent(Timeline timeline, Motion motion, long messageMicros, Optional<NodeId> pointed) {
         if (motion.scene().actors().size() <= MANY_NODES) {
             return timeline.traffic(motion.nowMicros() - ParticlePositions.MAX_SHOWN_MICROS, messageMicros + 1);
@@ -99,7 +99,7 @@ public final class MessageSource {
         return particles;
     }
 
-    /** Words need time to be read. A request for votes shares its time with the votes. */
+    /** The minimum flight time. Labelled messages fly longer so that they can be read; a vote request and its votes share a double time. */
     private static long flightMicros(MessageKind kind) {
         if (kind == MessageKind.AUTH_REQUEST || kind == MessageKind.AUTH_ACK) {
             return 2 * ParticlePositions.WORDED_FLIGHT_MICROS;
@@ -107,7 +107,7 @@ public final class MessageSource {
         return kind.isGossip() ? ParticlePositions.MIN_FLIGHT_MICROS : ParticlePositions.WORDED_FLIGHT_MICROS;
     }
 
-    /** A FAIL message is about the node whose reports its sender has counted at that time. */
+    /** The subject of a FAIL message: the node that its sender marked as failed within a second of sending it. */
     private static Optional<NodeId> failed(BusTraffic message, List<TraceEvent.Failed> counted) {
         if (message.type() != BusMessageType.FAIL) {
             return Optional.empty();
@@ -119,7 +119,7 @@ public final class MessageSource {
                 .map(TraceEvent.Failed::subject);
     }
 
-    /** A vote comes back within a millisecond. The viewer sees the question go first, and then the answer return. */
+    /** Animates a vote request first and its vote afterwards. In reality the vote arrives within a millisecond. */
     private static List<Particle> inTurn(List<Particle> particles) {
         List<Particle> votes = particles.stream()
                 .filter(one -> one.kind() == MessageKind.AUTH_ACK)

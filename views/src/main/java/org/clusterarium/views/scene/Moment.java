@@ -23,18 +23,18 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * What a scene shows: a deployment at one time.
+ * The input of a scene: the state of a deployment at one time.
  *
- * @param snapshot the one in force at that time
- * @param nowMicros on the deployment's clock
- * @param events of the last {@link #LOOK_BACK_MICROS} up to that time, in their order
- * @param faults of the network, disks and clocks that last at that time
- * @param firstMasters the masters that served when the deployment was first seen. They stand in the upper row, also after a failover
+ * @param snapshot the snapshot that is current at that time
+ * @param nowMicros that time, on the deployment's clock
+ * @param events the events of the preceding {@link #LOOK_BACK_MICROS}, in order
+ * @param faults the network, disk and clock faults that are active at that time
+ * @param firstMasters the masters that served when the deployment was first seen. They stay in the upper row, even after a failover
  * @param isLab whether the user can kill and add hosts
- * @param findings of the latest check; they tell which masters refuse writes
+ * @param findings the results of the latest check; they show which masters refuse writes
  * @param nodeTimeoutMillis {@code cluster-node-timeout}; empty if it is unknown
- * @param moving slots that an operation has still to move
- * @param key the one that the user follows
+ * @param moving the slots that an operation has yet to move
+ * @param key the key that the user follows
  */
 public record Moment(
         DeploymentSnapshot snapshot,
@@ -52,7 +52,7 @@ public record Moment(
     /** Older events change nothing in a scene. */
     public static final long LOOK_BACK_MICROS = 60_000_000;
 
-    /** Before any deployment is shown. */
+    /** The empty moment, used before any deployment is shown. */
     public static final Moment NONE = new Moment(
             DeploymentSnapshot.EMPTY,
             0,
@@ -66,7 +66,7 @@ public record Moment(
             List.of(),
             Optional.empty());
 
-    /** The moment of a deployment, as far as its timeline tells it: without findings, and without an operation. */
+    /** Builds a moment from the deployment's timeline alone, without findings or a running operation. */
     public static Moment of(Deployment deployment, long nowMicros, ShardNumbering shards) {
         Timeline past = deployment.timeline();
         DeploymentSnapshot snapshot = past.snapshotAt(nowMicros);
@@ -104,17 +104,17 @@ public record Moment(
     }
 
     /**
-     * Returns a copy with what checks and operations know.
+     * Returns a copy with data from checks and operations.
      *
-     * @param first replaces {@link #firstMasters}: a timeline forgets its start after a while
-     * @param timeoutMillis empty to keep the one that is known
+     * @param first replaces {@link #firstMasters}, because a timeline drops its oldest part after a while
+     * @param timeoutMillis the node timeout; empty keeps the current value
      */
     public Moment with(Set<NodeId> first, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
         OptionalLong timeout = timeoutMillis.isPresent() ? timeoutMillis : nodeTimeoutMillis;
         return new Moment(snapshot, nowMicros, events, faults, shards, first, isLab, found, timeout, moves, key);
     }
 
-    /** Slots that masters have marked as migrating by hand. An operation tells its own. */
+    /** The first slot that each master has in MIGRATING state. Empty while an operation reports its own moves in {@link #moving}. */
     List<SlotMove> opened() {
         return snapshot.topology().masters().stream()
                 .filter(any -> moving.isEmpty())

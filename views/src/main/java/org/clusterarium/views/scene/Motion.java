@@ -24,15 +24,15 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** What changes in a {@link LiveScene} with every frame: messages, timers, keys that move, and what is dragged. It is as pure as the scene. */
+/** The per-frame animation of a {@link LiveScene}: messages, timers, moving keys and dragged slots. Like the scene, it depends only on its inputs. */
 public final class Motion {
     private static final double DOT = 4.5;
-    /** No dot reaches farther from its place, the last ring of a lost message included. */
+    /** The largest radius of a dot, including the fading ring of a lost message. */
     private static final double DOT_REACH = 13;
 
     private static final double PILL_HEIGHT = 26;
     private static final double PILL_PADDING = 12;
-    /** Each has a trail in the overlay. More of them would hide the picture. */
+    /** The maximum number of labelled messages. Each draws a trail in the overlay, and more would hide the picture. */
     private static final int MAX_WORDED = 12;
 
     private static final int PILL_STEPS = 200;
@@ -85,7 +85,7 @@ public final class Motion {
         return messages;
     }
 
-    /** The message nearest to a point, if its box reaches that near. */
+    /** The message nearest to a point, among those whose box is within {@code reach} pixels of it. */
     public Optional<Particle> messageAt(double x, double y, double reach) {
         return messages.entrySet().stream()
                 .filter(one -> one.getValue().overlap(Box.around(x, y, 2 * reach, 2 * reach)) > 0)
@@ -94,7 +94,7 @@ public final class Motion {
                 .map(Map.Entry::getKey);
     }
 
-    /** Whether the words of a message cover a point. They are painted above the nodes. */
+    /** Whether a message's label covers a point. Labels are painted above the nodes. */
     public boolean hasWordsAt(double x, double y) {
         return sprites.stream()
                 .anyMatch(sprite -> sprite.hasWords() && sprite.box().contains(x, y));
@@ -115,7 +115,7 @@ public final class Motion {
                 spot.id(), Box.around(spot.x(), spot.y(), 2 * (radius + width), 2 * (radius + width)), ring));
     }
 
-    /** Shows the key that the user follows: its command on the way, and the nodes that have it. Call it before messages are added. */
+    /** Shows the key that the user follows: its command in flight, and the nodes that have it. Call this before adding messages. */
     public void addFollowedKey() {
         scene.moment().key().ifPresent(trail -> {
             for (Sprite sprite : new KeyFigures(scene, trail, nowMicros).sprites()) {
@@ -163,18 +163,18 @@ public final class Motion {
                                 overlay.add(new Rect(bar.part(range, 2), 3, Style.line(Ink.of(Token.TEXT), 2)))));
     }
 
-    /** Shows how many messages a link has carried in a second, in the place of the messages. */
+    /** Shows a link's number of messages per second as a line's width, instead of drawing each message. */
     public void addFlow(NodeId from, NodeId to, MessageKind kind, int count) {
         Style line = Style.line(new Ink(kind.colour(), kind.isGossip() ? 0.45 : 1), Math.min(4, 1 + Math.log(count)));
         lane(from, to).ifPresent(lane -> overlay.add(new Figure.Stroke(lane, line, !kind.isGossip())));
     }
 
-    /** Shows a message: with words if it changes something and there is room for them, otherwise as a dot. */
+    /** Shows a message: with a label if it changes something and there is room, otherwise as a dot. */
     public void addMessage(Particle message) {
         addMessage(message, overlay.size() < MAX_WORDED ? words(message) : "");
     }
 
-    /** Shows a message with these words, or as a dot if they are empty. */
+    /** Shows a message with this label, or as a dot if the text is empty. */
     public void addMessage(Particle message, String text) {
         lane(message.from(), message.to()).ifPresent(lane -> {
             Optional<Box> pill = text.isEmpty() || message.death() > 0 ? Optional.empty() : pillOn(lane, message, text);
@@ -196,7 +196,7 @@ public final class Motion {
                         scene.layout().spot(to).map(end -> scene.routes().lane(start, end)));
     }
 
-    /** A request for votes, and the news of a failure, go to all nodes. They get words only on their way to those that can vote. */
+    /** A message's label, or "" for none. Vote requests and FAIL messages go to all nodes, but are labelled only when sent to a node that can vote. */
     private String words(Particle message) {
         boolean isBroadcast = message.kind() == MessageKind.AUTH_REQUEST || message.kind() == MessageKind.FAIL;
         boolean isHeard = scene.actor(message.to())
@@ -216,7 +216,7 @@ public final class Motion {
                         message.about().map(words::name).orElse(""));
     }
 
-    /** Words travel only where they leave both ends of their way free, and cover no other words that travel. They skip labels if their way has room. */
+    /** The position of a message's label on its lane. It avoids both end nodes and other message labels, and static labels too if there is room. */
     private Optional<Box> pillOn(Curve lane, Particle message, String text) {
         List<Box> ends = Stream.of(message.from(), message.to())
                 .flatMap(id -> scene.layout().spot(id).stream())
@@ -241,7 +241,7 @@ public final class Motion {
                 .toArray();
     }
 
-    /** Words stay inside the picture. */
+    /** The box of a label at position {@code t} of the lane, shifted sideways to stay inside the picture. */
     private Box pillAt(Curve lane, double t, double width) {
         double x = lane.xAt(t);
         double y = lane.yAt(t);
@@ -281,7 +281,7 @@ public final class Motion {
                             Style.line(new Ink(colour, fade * 0.8), 1.2)));
         }
         Style style = message.inferred() ? Style.line(Ink.of(colour), 1.8) : Style.filled(Ink.of(colour));
-        // colour alone tells nothing apart
+        // vary the shape too: colour alone does not distinguish the kinds
         return List.of(
                 message.kind().isGossip()
                         ? new Disc(0, 0, DOT, style)

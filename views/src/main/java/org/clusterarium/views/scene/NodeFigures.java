@@ -39,7 +39,7 @@ final class NodeFigures {
         } else if (focus.hovered().equals(Optional.of(actor.id()))) {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.TEXT), 2)));
         } else if (actor.isTroubled() && !actor.isDown() && spot.caption().width() < Columns.MIN_CAPTION_WIDTH) {
-            // where there is no room for words, this is all that tells of the trouble
+            // without room for a caption, this outline is the only sign of the problem
             Token ink =
                     actor.note().isTrouble() ? actor.note().ink() : actor.role().ink();
             figures.add(shape(actor, spot, around, Style.line(Ink.of(ink), Math.min(2.5, around))));
@@ -84,14 +84,14 @@ final class NodeFigures {
                 .findFirst();
     }
 
-    /** The words, after the name of the node if its shape is too small for that. */
+    /** Prefixes the phrase with the node's name if the name does not fit inside the node's shape. */
     Phrase named(Phrase phrase, Actor actor, Spot spot) {
         return name(actor, spot).isPresent()
                 ? phrase
                 : Phrase.of(phrase.ink(), actor.mark() + " " + phrase.wordings().getFirst(), actor.mark());
     }
 
-    /** The two lines beside a node, as far as they fit. Where there is room for one, trouble goes first. */
+    /** The two caption lines of a node, as far as they fit. If there is room for only one, a problem has priority. */
     List<Figure.Words> captions(Phrase first, Phrase second, Spot spot) {
         Box room = spot.caption();
         double line = Face.TEXT.lineHeight();

@@ -12,18 +12,18 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 
 /**
- * The messages of one node among many. 200 nodes send 30,000 messages in the time for which one is drawn, and to search them takes longer than a frame. So
- * the messages of a step of time are searched again only when their number has changed.
+ * Finds the bus messages of one node in a large cluster, with a cache. 200 nodes send 30,000 messages while one message is on screen, and searching them takes
+ * longer than a frame. So each time step is searched again only when its number of messages has changed.
  */
 final class NodeTraffic {
     private static final long STEP_MICROS = 100_000;
 
     private record Step(Timeline timeline, NodeId node, long fromMicros, int messages) {}
 
-    /** Places, because the timeline replaces a message when it arrives. */
+    /** The node's messages in each step. Holds indexes, not messages, because the timeline replaces a message when it arrives. */
     private Map<Step, int[]> places = Map.of();
 
-    /** What the node sent, and what was sent to it, as far as a frame of that moment can show it; in order of sending. */
+    /** The messages from and to the node that a frame at this time can show, in order of sending. */
     List<BusTraffic> until(Timeline timeline, NodeId node, long nowMicros) {
         Map<Step, int[]> before = places;
         places = new HashMap<>();

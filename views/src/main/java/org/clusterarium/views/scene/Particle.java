@@ -6,13 +6,13 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.BusContent;
 
 /**
- * A message on its way at one moment.
+ * A message in flight at one moment.
  *
  * @param sentMicros when it was sent
  * @param progress 0 at the sender … 1 at the receiver
- * @param death 0 while it lives; for a lost message after it stopped, how far its end has gone, up to 1
- * @param inferred concluded from polling, not measured: drawn hollow
- * @param about the node that it speaks of, if that is known
+ * @param death the progress of a lost message's fade-out, up to 1; 0 while the message is moving
+ * @param inferred whether it was estimated from polling instead of measured; such messages are drawn hollow
+ * @param about the node that the message is about, if known
  * @param content empty if the message was not read
  */
 public record Particle(
@@ -25,12 +25,12 @@ public record Particle(
         boolean inferred,
         Optional<NodeId> about,
         Optional<BusContent> content) {
-    /** Returns a copy farther on its way. */
+    /** Returns a copy with another progress. */
     public Particle at(double other) {
         return new Particle(kind, from, to, sentMicros, other, death, inferred, about, content);
     }
 
-    /** Returns a copy with the node that it speaks of. */
+    /** Returns a copy with the node that the message is about. */
     public Particle about(Optional<NodeId> node) {
         return new Particle(kind, from, to, sentMicros, progress, death, inferred, node, content);
     }
@@ -49,7 +49,7 @@ public record Particle(
         return message().hashCode();
     }
 
-    /** What stays the same while it is on its way. */
+    /** The message's identity, which stays the same during its flight. */
     Object message() {
         return List.of(kind, from, to, sentMicros);
     }

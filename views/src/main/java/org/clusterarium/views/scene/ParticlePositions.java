@@ -5,30 +5,26 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
 
 /**
- * Where a message is at a moment: a pure function of when it was sent, when it was received, and now, so that pause, slow motion and
- * rewind are exact.
+ * Where a message is at a moment: a pure function of when it was sent, when it was received, and now, so that pause, slow motion and rewind are exact.
  *
- * <p>Slowed for the eye: over loopback a message arrives within a fraction of a millisecond, which is too fast to see. It is drawn for
+ * <p>Flights are slowed down: over loopback a message arrives within a fraction of a millisecond, which is too fast to see. It is drawn for
  * {@link #MIN_FLIGHT_MICROS} at least. The order of departures is kept, and so is the order of arrivals on each link.
  */
 public final class ParticlePositions {
     /** Shortest time for which a message is drawn between its ends, in microseconds. */
     public static final long MIN_FLIGHT_MICROS = 600_000;
 
-    /** The shortest flight of a message with words to read. */
+    /** The shortest flight of a message with a label to read. */
     public static final long WORDED_FLIGHT_MICROS = 900_000;
     /** The shortest flight on a line that a fault has slowed: its true delay would be too short to see. */
     public static final long SLOW_FLIGHT_MICROS = 3 * MIN_FLIGHT_MICROS;
 
-    /** A lost message stops after this time, in microseconds … */
+    /** A lost message stops moving after this time. */
     static final long LOSS_MICROS = 330_000;
-    /** … and takes this long to vanish. */
+    /** How long a lost message takes to fade out after it has stopped. */
     static final long DEATH_MICROS = 650_000;
 
-    /**
-     * What is concluded from a poll is known only after it: it is shown this much later than it happened, in microseconds, so that it is
-     * seen at all while the moment is now.
-     */
+    /** Inferred messages are shown this much later than they happened. They are known only after a poll, so a live view would otherwise miss them. */
     public static final long INFERRED_DELAY_MICROS = 1_000_000;
 
     /** The longest time for which a message is drawn: a window of traffic this long is enough for a frame. */
@@ -41,12 +37,12 @@ public final class ParticlePositions {
 
     private ParticlePositions() {}
 
-    /** The particle of a message, empty before it was sent, after it arrived and after it died. */
+    /** The particle of a message; empty before it is sent, after it has arrived, and after a lost message has faded out. */
     public static Optional<Particle> at(BusTraffic message, long nowMicros) {
         return at(message, nowMicros, MIN_FLIGHT_MICROS);
     }
 
-    /** The particle of a message that flies at least so long, which is less than {@link #MAX_SHOWN_MICROS}. */
+    /** The particle of a message with a minimum flight time, which must be less than {@link #MAX_SHOWN_MICROS}. */
     public static Optional<Particle> at(BusTraffic message, long nowMicros, long leastMicros) {
         long delay = message.evidence() == Evidence.INFERRED ? INFERRED_DELAY_MICROS : 0;
         long age = nowMicros - message.timeMicros() - delay;
@@ -61,7 +57,7 @@ public final class ParticlePositions {
                 : Optional.of(particle(message, Math.min(WAIT_PROGRESS, ease(age, leastMicros)), 0));
     }
 
-    /** A message at one of its ends, because time stands there. */
+    /** The particle for single-stepping: near the sender if the message was sent just now, otherwise near the receiver. */
     public static Particle step(BusTraffic message, long nowMicros) {
         return particle(message, message.timeMicros() == nowMicros ? JUST_SENT : JUST_THERE, 0);
     }

@@ -20,16 +20,16 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
 import org.clusterarium.model.trace.TraceEvent.Promoted;
 
-/** What the latest events say of each server, and a snapshot does not: who suspects it, its election, its vote, and its promotion. */
+/** The state of each server that only recent events show, not a snapshot: which nodes suspect it, its election, its vote and its promotion. */
 final class RecentEvents {
-    /** How long a node is called promoted. */
+    /** How long a node is labelled as promoted. */
     static final long PROMOTED_MICROS = 8_000_000;
 
     private static final long VOTED_MICROS = 3_000_000;
     /** A candidate gives up after twice the node timeout, but not before this time ({@code cluster.c}, clusterHandleSlaveFailover). */
     private static final long MIN_ELECTION_MICROS = 2_000_000;
 
-    /** The events by which a Sentinel changes its mind about a server. It ends sdown before odown. */
+    /** The Sentinel events that change a server's down state. -odown is left out: a Sentinel ends sdown before odown. */
     private static final Map<String, DownState> VERDICTS =
             Map.of("+sdown", DownState.SDOWN, "+odown", DownState.ODOWN, "-sdown", DownState.UP);
 
@@ -106,7 +106,7 @@ final class RecentEvents {
         promotions.remove(node);
     }
 
-    /** What a Sentinel holds of a server. Its event counts if that is newer than its report. */
+    /** A server's down state according to a Sentinel. The Sentinel's latest event overrides its report if the event is newer. */
     DownState verdict(SentinelReports.SentinelReport sentinel, InstanceReport server) {
         TraceEvent.SentinelSaid said = verdicts.get(List.of(sentinel.key(), AddressId.of(server.address())));
         return said == null || said.timeMicros() < sentinel.asOfMicros()
@@ -114,7 +114,7 @@ final class RecentEvents {
                 : VERDICTS.getOrDefault(said.event(), server.state());
     }
 
-    /** When a lab killed or paused the node, or it was asked the first question that it did not answer. */
+    /** When a lab killed or paused the node, or when its first unanswered request was sent. */
     Optional<Long> silentSince(NodeId node) {
         return Optional.ofNullable(silentSince.get(node));
     }
@@ -129,7 +129,7 @@ final class RecentEvents {
         return suspecters.getOrDefault(node, Set.of());
     }
 
-    /** How many masters agreed that the node has failed; 0 if no node told its count. */
+    /** How many masters agreed that the node has failed; 0 if no node reported its count. */
     int reports(NodeId node) {
         return reports.getOrDefault(node, 0);
     }

@@ -22,9 +22,9 @@ public final class Ribbons {
     /** How long a ribbon swings from a failed master to the promoted replica. */
     static final long SWING_MICROS = 1_200_000;
 
-    /** With more ranges for each master, the slots are scattered. */
+    /** A master with more ranges than this counts as having scattered slots. */
     private static final int MAX_RANGES_EACH = 3;
-    /** The most ribbons of the master under the pointer. */
+    /** The maximum number of ribbons for the master under the pointer. */
     private static final int MAX_RIBBONS = 100;
 
     private static final double LANE_WIDTH = 16;
@@ -71,7 +71,7 @@ public final class Ribbons {
                 .toList();
     }
 
-    /** A ribbon on its way from the former master; {@code fraction} is 0 … 1. */
+    /** A ribbon part of the way from the former master to the new one; {@code fraction} is 0 … 1. */
     Ribbon swinging(Ribbon ribbon, Spot former, double fraction) {
         List<Section> from = course(ribbon.range(), former);
         List<Section> sections = IntStream.range(0, from.size())
@@ -89,7 +89,7 @@ public final class Ribbons {
         return largestFirst(slots).stream().findFirst().map(range -> new Band(course(range, target), style));
     }
 
-    /** Always four sections, so that one course can turn into another. A ribbon to a lower row passes the nodes above on the side without words. */
+    /** A ribbon's path: always four sections, so that one path can morph into another. It passes the nodes in higher rows on the side without captions. */
     private List<Section> course(SlotRange range, Spot to) {
         Box part = bar.part(range, 1.5);
         Section start = new Section(part.left(), part.right(), part.bottom());

@@ -9,14 +9,14 @@ import org.clusterarium.views.scene.Layout.Spot;
 
 /** The curves between nodes. A curve bends around a node in its way, so that a message never seems to stop at a third node. */
 final class Routes {
-    /** In radii of a node; the first that leaves everything free is taken. */
+    /** The bends to try, in node radii. The first one that crosses nothing is used. */
     private static final double[] BENDS = {0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3, -3.3};
 
     private static final int STEPS = 40;
     private static final double CLEARANCE = 7;
     /** The two directions of a link pass each other at twice this distance. */
     private static final double LANE = 4;
-    /** To cross a node is so much worse than to cross words. */
+    /** The cost of each sample point that lies on a node or outside the area. A point on a label costs 4. */
     private static final double NODE_WEIGHT = 20;
 
     private final Layout layout;
@@ -24,19 +24,19 @@ final class Routes {
     private final Box area;
     private final Map<List<NodeId>, Curve> lanes = new HashMap<>();
 
-    /** @param words which arrows avoid if they can */
+    /** @param words the label areas, which arrows avoid if they can */
     Routes(Layout layout, List<Box> words, Box area) {
         this.layout = layout;
         this.words = words;
         this.area = area;
     }
 
-    /** From the edge of a master to the edge of its replica. */
+    /** The replication arrow, from the edge of a master to the edge of its replica. */
     Curve arrow(Spot master, Spot replica) {
         return best(master, replica, words).between(master.radius() + CLEARANCE, replica.radius() + CLEARANCE);
     }
 
-    /** The way of messages from one node to another. */
+    /** The curve along which messages travel from one node to another. */
     Curve lane(Spot from, Spot to) {
         return lanes.computeIfAbsent(List.of(from.id(), to.id()), pair -> {
             Curve link = from.id().compareTo(to.id()) < 0
@@ -55,7 +55,7 @@ final class Routes {
         for (int i = 0; i < BENDS.length && least > 0; i++) {
             Curve curve = Curve.bowed(from.x(), from.y(), to.x(), to.y(), BENDS[i] * from.radius());
             double cost = cost(curve, from, to, avoided);
-            // a wider bend must be worth its length
+            // adding i penalizes wider bends
             if (cost + i < least) {
                 best = curve;
                 least = cost == 0 ? 0 : cost + i;

@@ -19,7 +19,7 @@ public final class SceneSvg {
 
     private SceneSvg() {}
 
-    /** What stands still: the figures and the labels. */
+    /** The SVG of the static layer: the scene's figures and labels. */
     public static String of(LiveScene scene) {
         SceneSvg painter = new SceneSvg();
         scene.figures().forEach(painter::paint);
@@ -30,7 +30,7 @@ public final class SceneSvg {
         return painter.svg.append("</g>").toString();
     }
 
-    /** What moves; to be painted above the rest. */
+    /** The SVG of the moving layer, to be painted above the static one. */
     public static String of(Motion motion) {
         SceneSvg painter = new SceneSvg();
         motion.overlay().forEach(painter::paint);
@@ -39,7 +39,7 @@ public final class SceneSvg {
         return painter.svg.toString();
     }
 
-    /** How a style sheet of a page names a colour. */
+    /** The CSS {@code var()} expression for a theme colour. */
     public static String colour(Token token) {
         return "var(-" + token.cssName() + ")";
     }
@@ -71,7 +71,7 @@ public final class SceneSvg {
         }
     }
 
-    /** In two arcs, because one cannot be a whole circle. */
+    /** Draws a ring as two arcs, because one SVG arc cannot be a whole circle. */
     private void ring(Figure.Ring ring) {
         StringBuilder way = new StringBuilder("M" + pair(ring.x(), ring.y() - ring.radius()));
         for (double angle : new double[] {Math.PI * ring.fraction(), 2 * Math.PI * ring.fraction()}) {
@@ -82,7 +82,7 @@ public final class SceneSvg {
         path(way.toString(), ring.style());
     }
 
-    /** The length is given, so a text fits its box in any font. */
+    /** Draws a text with an explicit {@code textLength}, so that it fits its box in any font. */
     private void words(Figure.Words words) {
         svg.append("<text" + put("x", words.box().middleX())
                         + put("y", words.box().middleY() + 0.36 * words.face().size()))
@@ -119,7 +119,7 @@ public final class SceneSvg {
         }
     }
 
-    /** These cubic curves are exactly {@link Band#ease}. */
+    /** The path data of one side of a band. Its cubic curves match {@link Band#ease} exactly. */
     private static String side(List<Section> sections, ToDoubleFunction<Section> edge) {
         StringBuilder way = new StringBuilder(pair(
                 edge.applyAsDouble(sections.getFirst()), sections.getFirst().y()));
@@ -163,7 +163,7 @@ public final class SceneSvg {
         return number(x) + ' ' + number(y);
     }
 
-    /** Many sizes end in exactly .05. The small shift keeps the last digit of a sine from deciding how they are rounded. */
+    /** Rounds to tenths. Many sizes end in exactly .05; the small offset keeps floating-point noise from deciding how they are rounded. */
     private static String number(double value) {
         int tenths = (int) Math.floor(Math.abs(value) * 10 + 0.5001);
         return (value < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);

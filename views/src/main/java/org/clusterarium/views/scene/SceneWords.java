@@ -29,7 +29,7 @@ final class SceneWords {
         return texts.get(key, facts);
     }
 
-    /** A text of the bundle lists its wordings from the longest to the shortest, with " ¦ " between them. */
+    /** Looks up a phrase. Its text in the bundle lists the wordings from the longest to the shortest, separated by " ¦ ". */
     Actor.Phrase phrase(Token ink, String key, Object... facts) {
         return new Actor.Phrase(ink, List.of(texts.get(key, facts).split(" ¦ ", -1)));
     }
@@ -42,7 +42,7 @@ final class SceneWords {
         return names.of(node);
     }
 
-    /** How long something has lasted; tenths of a second only at first. */
+    /** Formats an elapsed time; only short times show tenths of a second. */
     String age(long micros) {
         return micros < Moment.LOOK_BACK_MICROS
                 ? quantities.roughSeconds(Math.max(0, micros))

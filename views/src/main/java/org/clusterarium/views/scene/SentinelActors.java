@@ -15,7 +15,7 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
 
-/** Says of each Sentinel whether it is a candidate or the leader, and what it holds to be true. Its events are newer than its latest report. */
+/** Builds each Sentinel's {@link Actor}: its role (candidate or leader) and its view of the masters. Its events override its latest report. */
 final class SentinelActors {
     private static final long VOTED_MICROS = 5_000_000;
     /** The state of a failover before the election is won ({@code sentinel.c}, sentinelFailoverStateStr). */
@@ -33,14 +33,14 @@ final class SentinelActors {
         LEADER
     }
 
-    /** What {@code +vote-for-leader} says: the id of the candidate, and the epoch. */
+    /** A {@code +vote-for-leader} event: the candidate's id and the epoch. */
     record Vote(String candidate, String epoch, long timeMicros) {
         static Vote of(TraceEvent.SentinelSaid said) {
             String[] words = said.text().split(" ", 2);
             return new Vote(words[0], words[words.length - 1], said.timeMicros());
         }
 
-        /** The Sentinel that gets it, if it is known. */
+        /** The Sentinel that receives this vote, if it is known. */
         Optional<NodeId> receiver(SentinelReports reports) {
             return reports.all().stream()
                     .map(SentinelReport::key)

@@ -22,14 +22,14 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
 
 /**
- * The messages of Sentinels at a moment. They are concluded from the events that Sentinels publish and from their reports, so they count as estimated.
- * A failover sends most of them within a tenth of a second. Here each kind waits for the one before, so that a viewer sees them in turn.
+ * The Sentinel messages in flight at a moment. They are inferred from the Sentinels' events and reports, so they count as estimated. A failover sends most of them
+ * within a tenth of a second. Here each kind waits for the previous one, so that the viewer sees them in order.
  */
 public final class SentinelMessages {
     private static final long SECOND = 1_000_000;
-    /** Just long enough to be read: six kinds must not lag far behind the failover itself. */
+    /** The flight time of a labelled message: just long enough to read it, so that six kinds in a row do not lag far behind the failover. */
     private static final long FLIGHT_MICROS = 700_000;
-    /** Older events have no message left, even if all kinds had to wait. */
+    /** The messages of older events have all arrived, even if every kind had to wait. */
     private static final long LOOK_BACK_MICROS = 10 * SECOND;
     /** A Sentinel pings once a second, so an older answer is not that of the latest ping. */
     private static final long ANSWERED_MILLIS = 1_500;
@@ -61,16 +61,16 @@ public final class SentinelMessages {
         return messages;
     }
 
-    /** The turns of the messages with words that were sent shortly before a time. */
+    /** The display intervals of the labelled messages that were sent shortly before a time. */
     static List<SlowMotion.Turn> turns(Timeline timeline, long nowMicros) {
         return ofEvents(timeline, nowMicros).turns;
     }
 
     /**
-     * Those on their way. Times are microseconds of the deployment's clock.
+     * The Sentinel messages in flight. Times are microseconds of the deployment's clock.
      *
-     * @param nowMicros the time of pings and their answers
-     * @param messageMicros the time of the messages with words; see {@link SlowMotion}
+     * @param nowMicros the time at which pings and their replies are drawn
+     * @param messageMicros the time at which labelled messages are drawn; see {@link SlowMotion}
      */
     public static List<Particle> at(Timeline timeline, long nowMicros, long messageMicros) {
         SentinelMessages messages = ofEvents(timeline, messageMicros);
@@ -129,7 +129,7 @@ public final class SentinelMessages {
                 .filter(other -> !other.equals(sentinel));
     }
 
-    /** A kind that has had its turn does not hold up the later ones again. */
+    /** Schedules a message after those of the previous kind. A kind that was already shown does not delay the later kinds again. */
     private void send(SentinelSaid said, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
         boolean isNext = kind.compareTo(turn) > 0 || said.timeMicros() >= turnMicros + FLIGHT_MICROS;
         if (isNext) {
@@ -144,7 +144,7 @@ public final class SentinelMessages {
         }
     }
 
-    /** One exchange a second with each server, at the part of the second at which the last answer came. */
+    /** Adds one ping and its reply per second and server, at the same offset within the second as the last real reply. */
     private void ping(SentinelReport sentinel, long second, long nowMicros) {
         List<InstanceReport> servers = new ArrayList<>();
         for (MasterReport master : sentinel.answers() ? sentinel.masters() : List.<MasterReport>of()) {

@@ -28,9 +28,9 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
 
-/** Says of each server what its role is, and the one thing about it that matters now. */
+/** Builds each server's {@link Actor}: its role, and a note with the most important fact about it right now. */
 final class ServerActors {
-    /** A busy master is always a few commands ahead. */
+    /** A smaller lag is shown as up to date, because a busy master is always a few commands ahead. */
     private static final long MIN_TOLD_LAG_BYTES = 1_024;
 
     private final Moment moment;
@@ -155,7 +155,7 @@ final class ServerActors {
                 .or(() -> Optional.of(node).filter(this::isDown).map(this::silence));
     }
 
-    /** Without Sentinels, only a check knows whether two masters belong together. */
+    /** Whether the node is part of a split brain. Without Sentinels, only a check's finding shows that two masters belong together. */
     private boolean isSplit(ClusterNode node) {
         return Light.isSplit(snapshot)
                 || moment.findings().stream()
@@ -196,7 +196,7 @@ final class ServerActors {
                         isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", holding));
     }
 
-    /** One for each Sentinel that answers, and holds the server for down. */
+    /** The SDOWN or ODOWN state from each reachable Sentinel that considers the server down. */
     private List<DownState> verdicts(ClusterNode node) {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
@@ -213,7 +213,7 @@ final class ServerActors {
                 .toList();
     }
 
-    /** What the Sentinels say that hold this server for their master. */
+    /** The reports of the reachable Sentinels that consider this server their master. */
     private Stream<MasterReport> watching(ClusterNode node) {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
@@ -238,7 +238,7 @@ final class ServerActors {
         return words.phrase(Token.WARN, "note.silentFor", words.age(moment.nowMicros() - sinceMicros));
     }
 
-    /** Whether a note of {@link #all} counts the seconds. */
+    /** Whether a note built by {@link #all} shows a running time in seconds. */
     boolean isCounting() {
         return isCounting;
     }
@@ -300,7 +300,7 @@ final class ServerActors {
                 : words.phrase(ink, "note.behind", words.quantities().bytes(lag));
     }
 
-    /** The delay of its election, or the time until the others give up on it. */
+    /** The node's running timer: its election delay, or the timeout after which the other nodes suspect it. */
     private Optional<Actor.Timer> timer(ClusterNode node) {
         if (!isDown(node) && events.electionDelay(node.id()).isPresent()) {
             return events.electionDelay(node.id());

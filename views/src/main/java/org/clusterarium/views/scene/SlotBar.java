@@ -36,9 +36,9 @@ public record SlotBar(Box box, SlotRange shown) {
     }
 
     /**
-     * What it shows after a turn of the wheel. The slot under the pointer stays there.
+     * The range that is shown after one step of the mouse wheel. The slot under the pointer stays in place.
      *
-     * @param factor below 1 for fewer slots
+     * @param factor below 1 zooms in
      */
     public SlotRange zoomed(double x, double factor) {
         double wanted = shown.size() * factor;

@@ -7,18 +7,19 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * An election takes a millisecond, but its messages need a second each to be read. So the picture has two clocks. The messages follow one of them. The moment
- * that the window shows waits at the sending of the oldest message of an election that is still on its way. No result then appears before its cause.
+ * Slows down elections on screen: an election takes a millisecond, but each of its messages needs a second to be read. The picture therefore has two clocks.
+ * Messages follow the message clock. The displayed moment waits at the send time of the oldest election message still in flight, so no result appears before its
+ * cause.
  *
  * <p>All times are microseconds of the deployment's clock.
  */
 public final class SlowMotion {
-    /** Among more nodes, elections overlap and their messages have no room for words. No moment waits there. */
+    /** With more nodes than this, elections overlap and messages have no room for labels, so the displayed moment does not wait. */
     public static final int MAX_NODES = 20;
 
     private static final long FLIGHT_MICROS = ParticlePositions.WORDED_FLIGHT_MICROS;
 
-    /** The speed at which the moment then catches up. A jump would skip the result. */
+    /** The speed at which the displayed moment catches up after waiting. A jump would skip the result. */
     private static final int CATCH_UP = 2;
 
     /** A moment this soon after the sending of a message shows that message. */
@@ -29,14 +30,14 @@ public final class SlowMotion {
 
     private SlowMotion() {}
 
-    /** The moment to show while the clock of the messages has this time. It is never later than that time. */
+    /** The moment to display for a time of the message clock. It is never later than that time. */
     public static long moment(Timeline timeline, long messageMicros) {
         return turns(timeline, messageMicros).stream()
                 .mapToLong(turn -> turn.sentMicros() + CATCH_UP * Math.max(0, messageMicros - turn.arrivesMicros()))
                 .reduce(messageMicros, Math::min);
     }
 
-    /** The time of the messages that fits a moment: what was just sent is half way, and all before it has arrived. It is never earlier than the moment. */
+    /** The message clock's time for a displayed moment: a message just sent is half way, and earlier ones have arrived. Never earlier than the moment. */
     public static long messageTime(Timeline timeline, long momentMicros) {
         return turns(timeline, momentMicros).stream()
                 .max(Comparator.comparingLong(Turn::arrivesMicros).thenComparingLong(Turn::sentMicros))

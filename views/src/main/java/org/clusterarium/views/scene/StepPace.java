@@ -4,44 +4,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** <i>Explain steps</i>: the moment rests at each step of a story until it can have been read. Times are microseconds. For one thread. */
+/** Paces the <i>Explain steps</i> mode: the displayed moment pauses at each story step, long enough to read it. Times are microseconds. Not thread-safe. */
 public final class StepPace {
     /** The wall time for reading a sentence and its reason. */
     public static final long REST_MICROS = 5_000_000;
 
-    /** A lab on real sockets does not wait. The moment hurries if it is further behind. */
+    /** The displayed moment speeds up when it lags more than this, because a lab on real sockets does not pause. */
     private static final long MAX_LAG_MICROS = 1_000_000;
 
     private static final int HURRY = 4;
 
-    /** @param place among the steps of the same microsecond, from 0 */
+    /** @param place the index among the steps of the same microsecond, from 0 */
     public record Step(long timeMicros, int place) {}
 
     private long shownMicros;
     private Step told;
     private long restMicros;
 
-    /** Begins at a moment of the deployment's clock. Earlier steps count as told. */
+    /** Starts at a time of the deployment's clock. Earlier steps count as already shown. */
     public StepPace(long fromMicros) {
         shownMicros = fromMicros;
         told = new Step(fromMicros - 1, Integer.MAX_VALUE);
     }
 
-    /** The step at which the moment rests now. */
+    /** The step at which playback is paused now, if any. */
     public Optional<Step> resting() {
         return restMicros > 0 ? Optional.of(told) : Optional.empty();
     }
 
-    /** Steps before this time do not matter any more. */
+    /** The time of the last step shown. Earlier steps are no longer needed. */
     public long toldMicros() {
         return told.timeMicros();
     }
 
     /**
-     * Lets wall time go by, and returns the moment to show.
+     * Advances by the elapsed wall time, and returns the moment to show.
      *
-     * @param steps gives the times of the steps from {@link #toldMicros} on, in order
-     * @param reachMicros the moment that would be shown without any rest
+     * @param steps supplies the times of the steps from {@link #toldMicros} on, in order
+     * @param reachMicros the moment that would be shown without pauses
      */
     public long advance(Supplier<List<Long>> steps, long reachMicros, long elapsedWallMicros) {
         restMicros = Math.max(0, restMicros - elapsedWallMicros);

@@ -5,10 +5,10 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.views.control.WordPlaces.Box;
 
 /**
- * The place of a button in the picture.
+ * A button in the picture, with its position.
  *
- * @param host whose button it is; for a link the host at its left, and empty for a new host
- * @param fault that a click injects; empty for the kinds that open something
+ * @param host the button's host; for a link, the host at its left; empty for the button that adds a host
+ * @param fault the fault that a click injects; empty for the kinds that open something
  */
 public record Switch(Kind kind, String host, Box box, Optional<Fault> fault) {
     /** What the button does. */

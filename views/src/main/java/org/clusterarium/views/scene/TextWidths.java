@@ -2,13 +2,13 @@ package org.clusterarium.views.scene;
 
 import org.clusterarium.views.scene.Figure.Face;
 
-/** The widths of texts in Noto Sans, the font of the window. A scene does not ask its screen, so it is the same in the window and in every browser. */
+/** The widths of texts in Noto Sans, the window's font. They come from tables, not from the toolkit, so a scene is the same in the window and in every browser. */
 public final class TextWidths {
-    /** Thousandths of the font size. Chinese letters have this width, and few others are wider. */
+    /** One em; widths are in thousandths of the font size. Chinese characters have this width, and few others are wider. */
     private static final int FULL = 1_000;
 
     private static final int ASCII_LETTERS = '~' - ' ' + 1;
-    /** In the tables, these follow the printable letters of ASCII. */
+    /** The characters whose widths follow those of printable ASCII in the tables. */
     private static final String FURTHER_LETTERS = "·–…×µ";
 
     private static final int[] REGULAR = {

@@ -21,7 +21,7 @@ import org.clusterarium.views.sentinel.SentinelBoard.MasterCard;
 import org.clusterarium.views.sentinel.SentinelBoard.Row;
 import org.clusterarium.views.words.Messages;
 
-/** Puts what the Sentinels say of each master side by side. */
+/** Builds the cards of the Sentinel page: for each master, the reports of all Sentinels side by side. */
 final class BoardWriter {
     /** The columns behind the Sentinel's address, and what each shows; their headings are {@code column.<name>}. */
     enum Column {
@@ -48,7 +48,7 @@ final class BoardWriter {
     private final OutlookWords words;
     private final Function<NodeAddress, String> names;
 
-    /** @param names what the server or Sentinel at an address is called */
+    /** @param names returns the display name of the server or Sentinel at an address */
     BoardWriter(Messages texts, ZoneId zone, Function<NodeAddress, String> names) {
         this.names = names;
         this.texts = texts;
@@ -134,7 +134,7 @@ final class BoardWriter {
         return cells;
     }
 
-    /** Sentinels ask every second. */
+    /** The cell for the age of the master's last reply. Sentinels ping every second, so an age above 2 seconds is highlighted. */
     private Cell heard(long seconds) {
         return seconds <= LATE_SECONDS
                 ? new Cell(texts.get("heard.now"), false)

@@ -8,7 +8,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.views.words.Messages;
 
-/** Whether Sentinels would replace a master, in words, for the window and for the command line. Needs no toolkit. */
+/** Describes in words whether the Sentinels could fail over a master, for the window and the command line. Needs no UI toolkit. */
 public final class OutlookWords {
     private final Messages texts;
 
@@ -16,7 +16,7 @@ public final class OutlookWords {
         this.texts = Messages.of(OutlookWords.class, "Sentinel", language);
     }
 
-    /** Yes or no, and why. */
+    /** A sentence that says whether a failover would succeed, and why. */
     public String verdict(FailoverOutlook outlook) {
         return texts.get(
                 "outlook." + outlook.hindrance().name(),
@@ -29,7 +29,7 @@ public final class OutlookWords {
                 outlook.successors().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
     }
 
-    /** Why not, where there is no room for more. */
+    /** The verdict without its leading "no": only the reason, for places with little room. */
     public String hindrance(FailoverOutlook outlook) {
         String verdict = verdict(outlook);
         String no = texts.get("outlook.no");

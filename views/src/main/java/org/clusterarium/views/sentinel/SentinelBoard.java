@@ -4,9 +4,9 @@ import java.util.List;
 import org.clusterarium.views.control.Pill.Tone;
 
 /**
- * What the page of the Sentinels says.
+ * The content of the Sentinel page.
  *
- * @param masters one card for each master that is watched
+ * @param masters one card for each monitored master
  */
 public record SentinelBoard(List<MasterCard> masters) {
     static final SentinelBoard EMPTY = new SentinelBoard(List.of());
@@ -16,11 +16,11 @@ public record SentinelBoard(List<MasterCard> masters) {
     }
 
     /**
-     * A master.
+     * The card of one monitored master.
      *
-     * @param verdict whether it would be replaced, and why not
-     * @param rows what each Sentinel thinks
-     * @param replicas one sentence for each
+     * @param verdict whether a failover would succeed and, if not, why
+     * @param rows each Sentinel's view of the master
+     * @param replicas one sentence for each replica
      */
     public record MasterCard(String name, String verdict, Tone tone, List<Row> rows, List<String> replicas) {
         public MasterCard {
@@ -29,13 +29,13 @@ public record SentinelBoard(List<MasterCard> masters) {
         }
     }
 
-    /** A Sentinel with its opinion, in the order of the columns. */
+    /** One Sentinel's view of a master; the cells are in the order of the columns. */
     public record Row(String sentinel, List<Cell> cells) {
         public Row {
             cells = List.copyOf(cells);
         }
     }
 
-    /** @param isOdd whether it differs from what counts, or is not as it should be */
+    /** @param isOdd whether the value differs from the leading Sentinel's, or shows a problem */
     public record Cell(String text, boolean isOdd) {}
 }

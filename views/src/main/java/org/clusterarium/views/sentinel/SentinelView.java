@@ -24,7 +24,7 @@ import org.clusterarium.views.sentinel.SentinelBoard.Row;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The Sentinels: for each master whether it would be replaced, under it who thinks what. */
+/** The Sentinel page. For each master it shows whether a failover would succeed, and a table of each Sentinel's view. */
 public final class SentinelView extends VBox {
     private final SentinelViewModel viewModel;
     private final Messages texts;
@@ -89,7 +89,7 @@ public final class SentinelView extends VBox {
         return button;
     }
 
-    /** Who thinks what: a row for each Sentinel. */
+    /** The table of the Sentinels' views, with one row for each Sentinel. */
     private GridPane matrix(List<Row> rows) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("sentinel-matrix");
@@ -117,7 +117,7 @@ public final class SentinelView extends VBox {
         return label;
     }
 
-    /** What differs is marked by shape and colour. */
+    /** A table cell. An abnormal value is marked by both an icon and a colour. */
     private static Label cell(Cell cell) {
         Label label = Parts.fixedLabel(cell.text());
         if (cell.isOdd()) {

@@ -23,7 +23,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 
-/** What the Sentinels think at the window's moment, and what can be planned about it. */
+/** The view model of the Sentinel page: the Sentinels' reports at the displayed moment, and the actions that stage plans. */
 public final class SentinelViewModel {
     private final MomentViewModel moment;
     private final Messages texts;
@@ -35,8 +35,8 @@ public final class SentinelViewModel {
     private BiConsumer<Plan, ClusterSurvey> stage = (plan, survey) -> {};
 
     /**
-     * @param zone in which times of day are told
-     * @param windowThread runs a task later on the thread of the window
+     * @param zone the time zone for times of day
+     * @param windowThread runs a task later on the window's thread
      */
     public SentinelViewModel(MomentViewModel moment, Messages texts, ZoneId zone, Executor windowThread) {
         this.moment = moment;
@@ -46,27 +46,27 @@ public final class SentinelViewModel {
         this.updates = moment.snapshot().subscribe(this::show);
     }
 
-    /** Changes only when something on the page does. */
+    /** The content of the page. It changes only when something visible does. */
     public ReadOnlyObjectProperty<SentinelBoard> board() {
         return board.getReadOnlyProperty();
     }
 
-    /** Why nothing could be planned the last time. */
+    /** Why the last attempt to make a plan failed; empty if it succeeded. */
     public ReadOnlyObjectProperty<Optional<String>> problem() {
         return problem.getReadOnlyProperty();
     }
 
-    /** Where plans go, with the look that they were made from. */
+    /** Sets the callback that receives each new plan, with the survey that it was made from. */
     public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
         stage = action;
     }
 
-    /** Stages that a replica takes over from the master of this name. */
+    /** Stages a plan that fails over the named master to a replica. */
     public void failOver(String master) {
         plan(survey -> SentinelPlanner.failOver(survey.picture(), master, Optional.empty()));
     }
 
-    /** Stages that dead replicas and Sentinels are forgotten. */
+    /** Stages a plan that makes the Sentinels forget dead replicas and Sentinels. */
     public void forgetDead(String master) {
         plan(survey -> SentinelPlanner.forgetDead(survey.picture(), master));
     }

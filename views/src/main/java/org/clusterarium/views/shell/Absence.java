@@ -6,7 +6,7 @@ import org.clusterarium.views.timeline.MarkWords;
 import org.clusterarium.views.timeline.TimelineView;
 import org.clusterarium.views.words.Messages;
 
-/** Tells users who come back to the window what they have missed. */
+/** Shows a notice about the events that the user missed, when the window regains the focus. */
 record Absence(WindowViewModel window) {
     void changed(boolean isFocused) {
         if (!isFocused) {

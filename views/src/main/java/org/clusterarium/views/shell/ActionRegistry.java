@@ -23,7 +23,7 @@ public final class ActionRegistry {
         add(id, keys, Optional::empty, run);
     }
 
-    /** @param keys as {@link KeyCombination#valueOf(String)} reads them, separated by blanks; may be empty */
+    /** @param keys the shortcuts in the format of {@link KeyCombination#valueOf(String)}, separated by spaces; may be empty */
     public void add(String id, String keys, Supplier<Optional<String>> obstacle, Runnable run) {
         String name = messages.get("action." + id);
         List<KeyCombination> combinations = Arrays.stream(keys.split(" "))
@@ -33,17 +33,17 @@ public final class ActionRegistry {
         sources.add(() -> List.of(new WindowAction(id, name, combinations, obstacle.get(), run)));
     }
 
-    /** Adds actions that are made anew each time they are shown. */
+    /** Adds actions that are rebuilt each time they are listed. */
     public void addAll(Supplier<List<WindowAction>> actions) {
         sources.add(actions);
     }
 
-    /** What can be done now, in the order of registration, the impossible ones included. */
+    /** All current actions in the order of registration, including the disabled ones. */
     public List<WindowAction> actions() {
         return sources.stream().flatMap(source -> source.get().stream()).toList();
     }
 
-    /** Runs the action of a key; tells whether there was one. */
+    /** Runs the action bound to a key event, if it is enabled. Returns whether an action is bound to that key. */
     public boolean run(KeyEvent event) {
         Optional<WindowAction> action = actions().stream()
                 .filter(candidate -> candidate.keys().stream().anyMatch(key -> key.match(event)))

@@ -34,7 +34,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** How the deployment is: shape, word and colour, and the reason in one sentence. The menu of the state announces work. */
+/** The deployment's health at a glance: icon, state name and colour, and the reason in one sentence. The state's menu announces maintenance work. */
 final class AnswerView extends HBox {
     private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
     private static final PseudoClass VERY_LONG = PseudoClass.getPseudoClass("very-long");
@@ -59,7 +59,7 @@ final class AnswerView extends HBox {
     private final Subscription updates;
     private final HBox line = Parts.row("answer-line", state, answer);
 
-    /** @param next what happens now, and what it waits for */
+    /** @param next the view that shows what is happening now, and what the deployment is waiting for */
     AnswerView(WindowViewModel window, MomentView next, Messages messages) {
         this.window = window;
         health = window.health();
@@ -98,7 +98,7 @@ final class AnswerView extends HBox {
 
     private void show(Optional<HealthVerdict> standing) {
         setVisible(standing.isPresent());
-        // without any answer, the program cannot tell what happens now
+        // if no node replies, we cannot know what is happening now
         next.setVisible(!lead.getValue().isEmpty()
                 || !health.isSilent() && standing.filter(AnswerView::isRefusing).isEmpty());
         standing.ifPresent(known -> {
@@ -127,7 +127,7 @@ final class AnswerView extends HBox {
         });
     }
 
-    /** Masters that answer refuse commands. The sentence about the nodes would say that all slots are served. */
+    /** Whether the outage is only that reachable masters refuse commands. The sentence about the nodes would then claim that all slots are served. */
     private static boolean isRefusing(HealthVerdict standing) {
         return standing.health().state() == HealthState.OUTAGE
                 && standing.health().findings().stream()
@@ -135,7 +135,7 @@ final class AnswerView extends HBox {
                         .allMatch(finding -> finding.area() == Area.SERVICE);
     }
 
-    /** A sentence that is too long for its line gets smaller type, and then two lines in the same room. */
+    /** Fits the sentence into its line: first with a smaller font, then on two lines of the same total height. */
     private void fit() {
         answer.pseudoClassStateChanged(LONG, !fits(ANSWER_EM));
         answer.pseudoClassStateChanged(VERY_LONG, !fits(LONG_ANSWER_EM));
@@ -149,7 +149,7 @@ final class AnswerView extends HBox {
         return measured.getLayoutBounds().getWidth() <= line.getWidth() - state.getWidth() - window.em();
     }
 
-    /** The time at which work ends is that of the moment in which the menu is opened. */
+    /** Fills the menu that announces or ends maintenance work. End times count from the moment at which the menu is opened. */
     private void offerWork() {
         long now = moment.timeMicros().get();
         boolean isAnnounced = health.standing()

@@ -20,7 +20,7 @@ import org.clusterarium.views.topology.TopologyViewModel;
 
 /** The views that draw on canvases, once per frame. */
 final class CanvasViews {
-    /** Open slots count as moving for so long after the last one has arrived. */
+    /** Open slots count as moving for this long after the last slot has arrived. */
     private static final long RECENT_MICROS = 3_000_000;
 
     private final TopologyView topology;
@@ -52,7 +52,7 @@ final class CanvasViews {
         slotMap.setMoves(this::moves);
     }
 
-    /** Asked for with every frame: the same object as long as snapshot and operation are. The past knows open slots only. */
+    /** The slots being moved. Called every frame, so cached until the snapshot or operation changes. For a past moment, only open slots are known. */
     private List<SlotMove> moves() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         Optional<OperationSummary> operation =
@@ -68,7 +68,7 @@ final class CanvasViews {
         return moves;
     }
 
-    /** Asked for with every frame: the same object as long as plan and operation are. */
+    /** The staged and moving slots. Called every frame, so cached until the plan or operation changes. */
     private SlotMarks marks() {
         Optional<StagedPlan> plan = operations.staged().staged().get();
         Optional<OperationSummary> operation = operations.running().shown().get();
@@ -84,7 +84,7 @@ final class CanvasViews {
         return marks;
     }
 
-    /** Gestures between the canvases, and the menus of nodes and slots. */
+    /** Enables dragging between the canvases, and the context menus of nodes, hosts and slots. */
     void enableMoves(DragViewModel drag, PictureMenus menus) {
         slotMap.setDrag(drag);
         slotMap.setMarks(this::marks);

@@ -86,7 +86,7 @@ final class CommandPaletteView extends StackPane {
         field.setAccessibleHelp(matches.isEmpty() ? null : matches.getFirst().name());
     }
 
-    /** The list has the focus while the user chooses, so that screen readers tell each action. Letters still go to the field. */
+    /** Forwards typing to the field. The list has the focus while the user chooses, so that screen readers announce each action. */
     private void typeOn(KeyEvent event) {
         boolean isLetter = event.getEventType() == KeyEvent.KEY_TYPED
                 && event.getCharacter().chars().noneMatch(Character::isISOControl);
@@ -131,7 +131,7 @@ final class CommandPaletteView extends StackPane {
         }
     }
 
-    /** Name at the left; key, or why it is impossible, at the right. */
+    /** A row of the list: the action's name at the left; its shortcut, or why it is disabled, at the right. */
     private final class ActionCell extends ListCell<WindowAction> {
         private static final PseudoClass IMPOSSIBLE = PseudoClass.getPseudoClass("impossible");
 

@@ -13,14 +13,14 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/** The command palette: every action whose name holds all words that were typed, the possible ones first. */
+/** The command palette's model: lists the actions whose name or id contains all typed words, the enabled ones first. */
 public final class CommandPaletteViewModel {
     private final Supplier<List<WindowAction>> source;
     private final Function<String, Optional<WindowAction>> ofText;
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<WindowAction>> matches = new ReadOnlyObjectWrapper<>(List.of());
 
-    /** @param ofText what can be done with any text that was typed, after all other actions */
+    /** @param ofText makes an action from the typed text itself; it is listed after all other actions */
     public CommandPaletteViewModel(
             Supplier<List<WindowAction>> source, Function<String, Optional<WindowAction>> ofText) {
         this.source = source;
@@ -28,7 +28,7 @@ public final class CommandPaletteViewModel {
         filter.subscribe(value -> update());
     }
 
-    /** Words in any order and case. */
+    /** The search text. Its words match in any order, ignoring case. */
     public StringProperty filter() {
         return filter;
     }
@@ -37,7 +37,7 @@ public final class CommandPaletteViewModel {
         return matches.getReadOnlyProperty();
     }
 
-    /** Begins anew with every action that exists now. */
+    /** Clears the filter and lists all current actions. */
     public void open() {
         filter.set("");
         update();

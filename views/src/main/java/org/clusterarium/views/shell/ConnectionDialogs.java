@@ -20,7 +20,7 @@ import org.clusterarium.views.wizard.newlab.NewLabView;
 import org.clusterarium.views.wizard.newlab.NewLabViewModel;
 import org.clusterarium.views.words.Messages;
 
-/** The dialogs about connections and new labs, over the window; nothing while the application offers none. */
+/** The overlay that holds the dialogs for connections and new labs. It stays empty while the application offers none. */
 final class ConnectionDialogs extends StackPane {
     private final WindowViewModel window;
     private final Messages texts;
@@ -65,7 +65,7 @@ final class ConnectionDialogs extends StackPane {
         labView.ifPresent(getChildren()::add);
     }
 
-    /** The dialog that asks for a name is made when it is needed first. */
+    /** Creates the dialog that asks for the connection's name, on first use. */
     private void askForName() {
         if (modeView.isEmpty()) {
             ModeSwitchView made = new ModeSwitchView(modeSwitch, texts);
@@ -75,7 +75,7 @@ final class ConnectionDialogs extends StackPane {
         }
     }
 
-    /** What is in the dialog; its view is made when it is opened first: a start of the window need not wait for it. */
+    /** Returns the connect dialog's model, and creates its view on first use so that the window starts faster. */
     private Optional<ConnectViewModel> withView() {
         if (view.isEmpty()) {
             view = connect.map(model -> new ConnectView(model, texts));
@@ -97,7 +97,7 @@ final class ConnectionDialogs extends StackPane {
                 || connect.filter(model -> model.open().get()).isPresent();
     }
 
-    /** Made when it is opened first, as the others are. */
+    /** Opens the dialog for a new lab, and creates it on first use. */
     void openNewLab() {
         if (labView.isEmpty()) {
             labView = Optional.of(new NewLabView(newLab, Messages.of(NewLabView.class, "NewLab", texts.locale())));
@@ -130,7 +130,7 @@ final class ConnectionDialogs extends StackPane {
         withView().ifPresent(ConnectViewModel::openToCreate);
     }
 
-    /** Called with the name of a connection to empty servers of which a cluster is to be made. */
+    /** Sets the callback that receives the name of a connection whose empty servers are to form a new cluster. */
     void setOnCreate(Consumer<String> action) {
         onCreate = action;
     }
@@ -151,12 +151,12 @@ final class ConnectionDialogs extends StackPane {
         withView().ifPresent(model -> model.askForPassword(settings));
     }
 
-    /** The connection behind what is shown, if it is one. */
+    /** The connection of the shown deployment; empty if that is not a remote one. */
     Optional<RemoteConnection> current() {
         return window.moment().deployment().get().flatMap(Deployment::remote);
     }
 
-    /** Between OBSERVE and OPERATE. */
+    /** Switches the current connection between OBSERVE and OPERATE. */
     void toggleMode() {
         window.moment()
                 .deployment()

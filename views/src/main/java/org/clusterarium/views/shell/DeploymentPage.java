@@ -13,25 +13,25 @@ import org.clusterarium.views.words.Messages;
  * A page about the deployment that is shown.
  *
  * @param id its texts are {@code tab.<id>} and {@code action.show.<id>}
- * @param of for which deployments there is something on it
+ * @param of the kind of deployment that the page applies to
  */
 record DeploymentPage(String id, Place place, Of of, Function<Context, Content> make) {
     enum Of {
         ALL,
-        /** What can be broken: labs on real sockets and simulations. */
+        /** Deployments that accept faults: labs on real sockets, and simulations. */
         LABS,
         SIMULATIONS,
-        /** Nodes that gossip. */
+        /** Deployments with a cluster bus. */
         CLUSTERS,
-        /** What Sentinels watch. */
+        /** Deployments that Sentinels monitor. */
         SENTINELS,
-        /** Servers that can be asked. */
+        /** Real servers that can be queried; not simulations. */
         SERVERS,
-        /** What has a history. */
+        /** Deployments with a recorded history. */
         RECORDED
     }
 
-    /** Where the content stands. */
+    /** Where in the window a page is shown. */
     enum Place {
         /** In the column at the right of the picture. */
         LIVE,
@@ -44,7 +44,7 @@ record DeploymentPage(String id, Place place, Of of, Function<Context, Content> 
         /** Over every tab. */
         DRAWER;
 
-        /** Those that are tabs of the top bar, in their order. */
+        /** The places that are tabs of the top bar, in their order. */
         static final List<Place> TABS = List.of(LIVE, PERFORMANCE, DATA, HISTORY, CONFIGURATION);
 
         String id() {
@@ -52,7 +52,7 @@ record DeploymentPage(String id, Place place, Of of, Function<Context, Content> 
         }
     }
 
-    /** What pages are made from. */
+    /** The dependencies from which pages are built. */
     record Context(WindowViewModel window, LabControl lab, FuturesViewModel futures, Locale language) {
         Messages texts(Class<?> owner, String name) {
             return Messages.of(owner, name, language);

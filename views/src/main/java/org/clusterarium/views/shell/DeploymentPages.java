@@ -71,7 +71,7 @@ final class DeploymentPages {
 
     private DeploymentPages() {}
 
-    /** Those that have something to say about the deployment that is shown. */
+    /** The pages that apply to the shown deployment. */
     static List<DeploymentPage> of(MomentViewModel moment) {
         Optional<Deployment> shown = moment.deployment().get();
         Set<Of> kinds = EnumSet.of(Of.ALL);
@@ -115,7 +115,7 @@ final class DeploymentPages {
         return new Content(view, view::pulse, view::dispose);
     }
 
-    /** It describes the key of the chosen row, which need not be the one on the page of keys. */
+    /** The slow log page. It has its own key details, because the selected row's key may differ from the one on the keys page. */
     private static Content slowLog(Context of) {
         KeyDetailsViewModel key = of.window().keys().newDetails();
         Content page = investigation(of, "slowlog", new SlowLogSubject(of.language(), now(of), key));
@@ -229,7 +229,7 @@ final class DeploymentPages {
         return new Content(view, view::pulse, view::dispose);
     }
 
-    /** As high as its place, or scrolled where the place is lower than the content can be. */
+    /** Wraps content in a scroll pane. The content fills the available height, and scrolls if its minimum height is larger. */
     static ScrollPane scrolling(Region content) {
         ScrollPane pane = new ScrollPane(new Sheet(content));
         pane.getStyleClass().add("bare-scroll");
@@ -239,7 +239,7 @@ final class DeploymentPages {
         return pane;
     }
 
-    /** A scroll pane asks for the least height without a width, and text that is wrapped would then count as one line and be cut off. */
+    /** Computes the minimum height at the current width. A scroll pane passes no width, so wrapped text would count as one line and be cut off. */
     private static final class Sheet extends StackPane {
         Sheet(Region content) {
             super(content);

@@ -27,7 +27,7 @@ import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.timeline.TimelineView;
 import org.clusterarium.views.words.Messages;
 
-/** A deployment: the chosen tab, the column at its right, and the drawer of the console over both. Only the tab Live has a headline and a timeline. */
+/** The view of one deployment: the selected tab, the side column, and the console drawer over both. Only the Live tab has a headline and a timeline. */
 final class DeploymentView extends StackPane {
     /** The drawer's share of the height. */
     private static final double DRAWER_SHARE = 0.5;
@@ -48,10 +48,10 @@ final class DeploymentView extends StackPane {
     private final List<Subscription> subscriptions = new ArrayList<>();
 
     /**
-     * Makes the view in the present language of the window.
+     * Builds the view in the window's current language.
      *
-     * @param operate switches the connection so that it may be changed
-     * @param lessonColumn holds the lesson while one is given
+     * @param operate switches the connection to OPERATE mode
+     * @param lessonColumn holds the lesson while one is open
      */
     DeploymentView(WindowViewModel window, LabControl lab, WizardDialogs wizards, Runnable operate, VBox lessonColumn) {
         this.window = window;
@@ -94,7 +94,7 @@ final class DeploymentView extends StackPane {
         }));
     }
 
-    /** The story of a failure needs the column more than the steps of a plan, or the details of a node. */
+    /** Makes room for the failure story when health gets worse. The story has priority over a plan's steps and a node's details. */
     private void tellStory(Optional<HealthState> before, Optional<HealthState> now) {
         boolean isOutage = now.equals(Optional.of(HealthState.OUTAGE));
         boolean isNewRisk =
@@ -148,7 +148,7 @@ final class DeploymentView extends StackPane {
         return view;
     }
 
-    /** A class sees the picture, whichever tab the teacher has left. */
+    /** Whether the Live tab is shown. Presentation mode always shows it, regardless of the selected tab. */
     private boolean isLive() {
         return window.presenting().get() || navigation.tab().get() == Place.LIVE;
     }
@@ -181,12 +181,12 @@ final class DeploymentView extends StackPane {
         }
     }
 
-    /** The plan or operation. */
+    /** The strip that shows the staged plan or the running operation. */
     Node strip() {
         return strip;
     }
 
-    /** Shows what {@link Navigation#show} names, takes away what covers it, and tells where it is. */
+    /** Shows a page by name (see {@link Navigation#show}), removes anything that covers it, and returns its node. */
     Node show(String name) {
         navigation.show(name);
         if (navigation.isShown(name)) {
@@ -200,7 +200,7 @@ final class DeploymentView extends StackPane {
         };
     }
 
-    /** Where a user begins to read the tab. */
+    /** The node at which the user starts to read the current tab. */
     Node start() {
         if (!isLive()) {
             return tab().body();
@@ -208,7 +208,7 @@ final class DeploymentView extends StackPane {
         return headline.isVisible() ? headline : picture.shown();
     }
 
-    /** Whether it shows the present of real servers, without moving messages or slots. */
+    /** Whether the view is static: it shows real servers live, with no moving messages and no operation. */
     boolean standsStill() {
         return window.moment().live().get()
                 && window.moment()

@@ -13,7 +13,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Says that no cluster has been made of the servers that are shown, and offers to make one; takes no room otherwise. */
+/** A bar that says that the shown servers do not form a cluster yet, and offers to create one. Otherwise it takes no room. */
 final class EmptyNodesBar extends HBox {
     private final WindowViewModel window;
     private final Subscription subscription;

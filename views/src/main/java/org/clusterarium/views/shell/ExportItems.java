@@ -9,9 +9,9 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.words.Messages;
 
-/** The menu with which the timeline saves what happened. */
+/** The items of the timeline's export menu: recording, picture, film and web page. */
 record ExportItems(WindowViewModel window, Messages texts) {
-    /** Tells the items now, and whenever the application offers other ways to save. */
+    /** Passes the items to the consumer now, and again whenever the available save actions change. */
     Subscription follow(Consumer<List<MenuItem>> menu) {
         return Changes.follow(
                 () -> menu.accept(items()),

@@ -1,16 +1,16 @@
 package org.clusterarium.views.shell;
 
-/** What the window does with files; the application gives it the ways to them ({@link WindowViewModel#files}). */
+/** The file actions of the window. The application supplies their implementations through {@link WindowViewModel#files}. */
 public enum FileAction {
     OPEN_RECORDING,
     SAVE_RECORDING,
     OPEN_SIMULATION,
     SAVE_SIMULATION,
-    /** What is shown, as a web page that simulates it. */
+    /** Saves the shown deployment as a web page that simulates it. */
     SAVE_PAGE,
     /** State, incidents, findings and charts of the period that the page History shows. */
     SAVE_REPORT,
-    /** The same as Markdown. */
+    /** Saves the report of {@link #SAVE_REPORT} as Markdown. */
     SAVE_MARKDOWN,
     /** Log files of servers, to replay their last failover. */
     OPEN_LOGS,
@@ -18,12 +18,12 @@ public enum FileAction {
     OPEN_LESSON,
     /** RDB files, to see what takes the memory. */
     OPEN_KEYS,
-    /** The lesson for those who were there. */
+    /** Saves the lesson as a handout for the participants. */
     SAVE_HANDOUT,
     OPEN_EXPERIMENT,
     SAVE_EXPERIMENT,
-    /** The window as it is, as a picture. */
+    /** Saves a screenshot of the window. */
     SAVE_PICTURE,
-    /** What happened since the last fault, as a moving picture. */
+    /** Saves the time since the last fault as an animation. */
     SAVE_FILM
 }

@@ -7,7 +7,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.fleet.FleetRow;
 import org.clusterarium.views.fleet.FleetView;
 
-/** Where the page of all deployments leads. */
+/** Carries out the actions of the page of all deployments: open, connect, edit, migrate, disconnect and forget. */
 record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implements FleetView.Navigation {
     @Override
     public void open(FleetRow row) {

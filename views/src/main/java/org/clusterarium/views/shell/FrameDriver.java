@@ -5,11 +5,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Calls for a picture when {@link FramePace} says that it is due: at one of the display's pulses, or by an alarm while pictures are rare, because sixty
- * pulses a second cost more than those. All times are nanoseconds of one clock; one thread at a time.
+ * The render loop. Paints a frame when {@link FramePace} says one is due: on a display pulse or, at low frame rates, on a timer. Sixty pulses a second would cost
+ * more than those few frames. All times are nanoseconds of one clock. Use from one thread at a time.
  */
 final class FrameDriver {
-    /** Pictures that follow each other at once, so that a new window is complete sooner. */
+    /** The number of initial frames that are painted without a pause, so that a new window is complete sooner. */
     private static final int FIRST = 4;
 
     private final FramePace pace;
@@ -20,19 +20,19 @@ final class FrameDriver {
     private int painted;
     private boolean isAsleep;
     private boolean isStopped;
-    /** The number of the latest alarm; earlier ones mean nothing any more. */
+    /** The number of the latest timer; earlier timers are ignored when they fire. */
     private int alarm;
 
-    /** What tells the time, and calls {@link #pulse}. */
+    /** The time source, which also calls {@link #pulse}. */
     interface Clock extends LongSupplier {
-        /** Pulses of the display begin or end. */
+        /** Starts or stops the display pulses. */
         void pulse(boolean isOn);
 
         /** Runs a task once, after a while. */
         void after(long nanos, Runnable task);
     }
 
-    /** @param picture paints one; is told how long after the last one it is, 0 for the first */
+    /** @param picture paints a frame; receives the time since the previous frame, 0 for the first */
     FrameDriver(FramePace pace, Supplier<FramePace.Audience> audience, Clock clock, LongConsumer picture) {
         this.pace = pace;
         this.audience = audience;
@@ -40,7 +40,7 @@ final class FrameDriver {
         this.picture = picture;
     }
 
-    /** The user touched the window, or something happened in it: the next pulse paints it. */
+    /** Reports user input or another change in the window, so that the next pulse paints a frame. */
     void wake() {
         pace.stir();
         if (isAsleep && !isStopped) {

@@ -1,35 +1,34 @@
 package org.clusterarium.views.shell;
 
 /**
- * How long the window waits between two pictures. With a graphics device that is up to the display. Without one the processor paints, up to 14 ms for a picture: then every
- * other one of sixty in a second is painted. Once the window was not touched for a minute and nothing has happened, it is ten in a second, and four after
- * five minutes. All times are nanoseconds of one clock.
+ * Chooses the window's frame rate. With a GPU, the display sets it. Software rendering takes up to 14 ms per frame, so it paints 30 frames a second. That drops to
+ * 10 after a minute without input or changes, and to 4 after five minutes. All times are nanoseconds of one clock.
  */
 final class FramePace {
     private static final long SECOND = 1_000_000_000;
-    /** Time goes on in a window that is minimised, but its pictures are invisible. */
+    /** The frame interval of a minimised window. Its time still advances, although its frames are invisible. */
     private static final long UNSEEN = SECOND;
-    /** The pause between two frames of a minimised window in which nothing has happened for a while. Its title tells of what broke meanwhile. */
+    /** The frame interval of a minimised window that has been idle for a while. Its title still reports new failures. */
     static final long UNSEEN_CALM = 5 * SECOND;
 
     private static final long RESTING = SECOND / 4;
     private static final long CALM = SECOND / 10;
     private static final long LIVELY = SECOND / 40;
-    /** What the user has asked for is usually on the screen by then. */
+    /** This long after the last input, its result is usually on the screen, and a static page can slow down. */
     private static final long STILL_AFTER = 5 * SECOND;
 
     private static final long CALM_AFTER = 60 * SECOND;
     private static final long RESTING_AFTER = 5 * CALM_AFTER;
 
-    /** Who looks at the window. */
+    /** The viewing situation, which determines the frame rate. */
     enum Audience {
         NOBODY,
         SOMEBODY,
-        /** A user who has asked for reduced motion: what changes by itself does so in steps, once a second. */
+        /** A user who has asked for reduced motion: automatic updates happen in steps, once a second. */
         WITHOUT_MOTION,
-        /** A user who looks at servers in the present, on a page where nothing moves. Their figures change once a second. */
+        /** A user who watches real servers live, on a page where nothing moves. The values change once a second. */
         OPERATOR,
-        /** They watch without touching anything. */
+        /** A class that watches a presentation. There is no input, but the frame rate must stay high. */
         CLASS
     }
 
@@ -41,12 +40,12 @@ final class FramePace {
         this.hasDevice = hasDevice;
     }
 
-    /** The user touched the window, or something happened in it. */
+    /** Records user input or another change in the window. */
     void stir() {
         isStirred = true;
     }
 
-    /** Whether the next picture is due. */
+    /** Whether the next frame is due. */
     boolean isDue(long lastNanos, long nowNanos, Audience audience) {
         if (isStirred) {
             isStirred = false;
@@ -55,12 +54,12 @@ final class FramePace {
         return nowNanos - lastNanos >= pause(nowNanos, audience);
     }
 
-    /** Whether the window was not touched for a while, nothing has happened in it, and no class watches. */
+    /** Whether the window has had no input or change for a minute, and is not presenting to a class. */
     boolean isCalm(long nowNanos, Audience audience) {
         return !isStirred && audience != Audience.CLASS && nowNanos - stirredNanos > CALM_AFTER;
     }
 
-    /** How long no picture can be due; 0 if the next pulse of the display may paint one. */
+    /** How long the render loop can sleep until a frame is due; 0 if the next display pulse may paint one. */
     long rest(long lastNanos, long nowNanos, Audience audience) {
         long pause = isStirred ? 0 : pause(nowNanos, audience);
         return pause < CALM ? 0 : Math.max(1, lastNanos + pause - nowNanos);

@@ -12,7 +12,7 @@ import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.Messages;
 
-/** The top of the tab Live: how the deployment is, and the two most common things to do. Its height never changes. */
+/** The top of the Live tab: the deployment's health, and buttons to add a node and to open the chaos panel. Its height never changes. */
 final class HeadlineView extends HBox {
     private final WindowViewModel window;
     private final WizardDialogs wizards;

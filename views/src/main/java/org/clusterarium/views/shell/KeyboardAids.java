@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Gives keyboard users what JavaFX gives only to the mouse: context menus, and the tooltips of buttons without words. */
 final class KeyboardAids {
     private static final Duration TOOLTIP_AFTER = Duration.millis(600);
-    /** There JavaFX asks for the context menu by itself. */
+    /** On Windows, JavaFX itself opens context menus from the keyboard. */
     private static final boolean IS_WINDOWS = OperatingSystem.of(System.getProperties()) == OperatingSystem.WINDOWS;
 
     private final PauseTransition rest = new PauseTransition(TOOLTIP_AFTER);

@@ -24,7 +24,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.TabStops;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the focus where a keyboard user expects it: in what has just opened, inside a dialog, and after the dialog where it was before. */
+/** Keeps the focus where a keyboard user expects it. It enters a part that has just opened, stays inside a dialog, and returns when the dialog closes. */
 final class KeyboardFocus {
     /** Style classes of the regions that F6 leads to. */
     private static final Set<String> REGIONS = Set.of("top-bar", "headline", "panel", "whole-page", "lesson");
@@ -37,12 +37,12 @@ final class KeyboardFocus {
     private final Subscription subscription;
     private Optional<Supplier<Node>> opened = Optional.empty();
     private Optional<Node> beforeDialog = Optional.empty();
-    /** The control that had the focus when it left the window. */
+    /** The control that had the focus when it was removed from the scene. */
     private Optional<Node> lost = Optional.empty();
 
     private boolean hadDialog;
 
-    /** @param page what dialogs cover */
+    /** @param page the content that dialogs cover */
     KeyboardFocus(Parent root, Parent page, BooleanSupplier hasDialog) {
         this.root = root;
         this.page = page;
@@ -63,12 +63,12 @@ final class KeyboardFocus {
         subscription.unsubscribe();
     }
 
-    /** Whether the last thing that the user pressed was a key. */
+    /** Whether the user's last input was a key press, not a mouse click. */
     boolean isKeyboardUsed() {
         return root.getPseudoClassStates().contains(KEYBOARD);
     }
 
-    /** With the next frame the focus goes into this part, if the user works with keys. */
+    /** Moves the focus into this part on the next frame, if the user is working with the keyboard. */
     void follow(Supplier<Node> part) {
         opened = Optional.of(part).filter(any -> isKeyboardUsed());
     }
@@ -88,7 +88,7 @@ final class KeyboardFocus {
         hadDialog = has;
     }
 
-    /** Rows come first, then a field to type in. A part that has a text for screen readers takes the focus itself. */
+    /** Focuses the part's first list or table, else a text field, else its first control. A part with accessible text takes the focus itself. */
     private static void enter(Node part) {
         List<Node> stops = part.getAccessibleText() == null ? TabStops.in(part) : List.of();
         Stream.of(
@@ -150,7 +150,7 @@ final class KeyboardFocus {
                 && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
     }
 
-    /** Arrow keys would carry the focus out of a dialog to what it covers, where Escape and Enter do nothing. */
+    /** Corrects the focus after it has moved. For example, arrow keys must not move it out of a dialog, because Escape and Enter would stop working. */
     private void moved(@Nullable Node before, @Nullable Node after) {
         boolean isOnPage = TabStops.isWithin(page, after);
         Optional<Node> vanished = lost.filter(any -> before == null && after != null);
@@ -163,7 +163,7 @@ final class KeyboardFocus {
                     .orElse(root)
                     .requestFocus();
         } else if (after instanceof FleetButton && !canKeepFocus(before) && !hasDialog.getAsBoolean()) {
-            // the same after a dialog has closed
+            // JavaFX also jumps to the first control after a dialog has closed
             root.requestFocus();
         } else if (!hasDialog.getAsBoolean()) {
             if (!hadDialog && (isOnPage || after == root)) {

@@ -11,7 +11,7 @@ import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.lesson.LessonCatalog.Chapter;
 import org.clusterarium.views.words.Messages;
 
-/** Lessons that can be given: those that come with the application, and the teacher's own. There are none where no labs can be started. */
+/** The menu of lessons: the built-in ones and the teacher's own. It is empty if labs cannot be started. */
 record LessonMenu(WindowViewModel window, Messages messages) {
 
     /** The lessons as actions, for keys and the command palette. */
@@ -22,7 +22,7 @@ record LessonMenu(WindowViewModel window, Messages messages) {
                         .toList();
     }
 
-    /** By chapter, because all lessons in one menu are higher than a projector's screen. */
+    /** The menu items, with a submenu for each chapter: a single list would be taller than a projector's screen. */
     List<MenuItem> items() {
         return window.labs().get().isEmpty()
                 ? List.of()
@@ -51,7 +51,7 @@ record LessonMenu(WindowViewModel window, Messages messages) {
         return Stream.concat(given(), own);
     }
 
-    /** What can be done with the lesson that is given; the keys are those of a presenter. */
+    /** The actions for the open lesson. Their shortcuts are the keys of a presentation remote. */
     private Stream<WindowAction> given() {
         if (!window.lesson().isBeside().get()) {
             return Stream.empty();
@@ -75,7 +75,7 @@ record LessonMenu(WindowViewModel window, Messages messages) {
                 run);
     }
 
-    /** @param entry key of its text */
+    /** @param entry the message key of the action's name */
     private WindowAction action(String id, String entry) {
         Lesson lesson = LessonCatalog.lesson(id, messages.locale());
         return action(

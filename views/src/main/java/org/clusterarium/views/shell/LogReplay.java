@@ -22,7 +22,7 @@ import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.words.LogGapWords;
 import org.clusterarium.views.words.Messages;
 
-/** Replays the last failover that server logs tell, says what they do not tell, and offers to simulate it with other settings. */
+/** Replays the last failover found in server logs, lists the gaps in those logs, and offers to simulate the failover with other settings. */
 public final class LogReplay {
     private static final long LEAD_MICROS = 2_000_000;
     private static final long MIN_SHOWN_MICROS = 30_000_000;
@@ -40,9 +40,9 @@ public final class LogReplay {
     }
 
     /**
-     * On the window's thread.
+     * Starts the replay and shows a notice about it. Call on the window's thread.
      *
-     * @param complaints about files that could not be read, in sentences
+     * @param complaints error messages about files that could not be read
      */
     public void show(List<String> complaints) {
         Locale language = window.language().get();
@@ -72,7 +72,7 @@ public final class LogReplay {
                                         new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
     }
 
-    /** What a simulation can copy. Empty for a cluster without known slots, and for a master without known Sentinels: they would have no failover. */
+    /** The deployment that a simulation can copy. Empty for a cluster without known slots or a master without known Sentinels: neither would fail over. */
     private Optional<Deployment> copied(long startMicros) {
         Timeline timeline = recording.timeline();
         ClusterTopology topology = timeline.snapshotAt(startMicros - 1).topology();
@@ -105,7 +105,7 @@ public final class LogReplay {
         return failed;
     }
 
-    /** Asks <i>What if</i> about the cluster as it was just before, and the servers that then failed. */
+    /** Opens <i>What if</i> on the cluster as it was just before the failover, with the servers that failed selected. */
     private void simulate(Deployment copied, long startMicros) {
         window.watch(copied);
         window.moment().seek(startMicros - 1);
@@ -126,8 +126,8 @@ public final class LogReplay {
     }
 
     /**
-     * No server is given up sooner than a timeout after its death, so the whole seconds in between are an estimate. Empty if the logs have no earlier sign, as
-     * of a server that hangs.
+     * Estimates the failure timeout: the whole seconds from the first sign of the failure to FAIL or +odown, which cannot come sooner than the timeout. Empty if the
+     * logs have no earlier sign, for example because the server hung.
      */
     private Optional<Integer> timeoutMillis(long startMicros) {
         return recording.timeline().events(startMicros, Long.MAX_VALUE).stream()

@@ -16,7 +16,7 @@ import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Whether the present is shown, and its time of day. It leads from a replay back to the present, and stops and starts time otherwise. */
+/** A button that shows the playback state and the displayed time. In a replay it returns to live; otherwise it pauses and resumes. */
 final class MomentButton extends Button {
     private final MomentViewModel moment;
     private final Messages texts;

@@ -17,7 +17,7 @@ import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 
-/** Which tab and pages of the deployment are shown, and what is unfolded. Outlives the language, and needs no toolkit. */
+/** The navigation state: which tab and pages are shown, and which panels are open. It survives a change of language, and needs no UI toolkit. */
 final class Navigation {
     private final ObjectProperty<List<DeploymentPage>> offered = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<Map<Place, DeploymentPage>> chosen = new SimpleObjectProperty<>(Map.of());
@@ -49,7 +49,7 @@ final class Navigation {
         }
     }
 
-    /** Labs are there to be broken, servers to be looked after. A user who compares two deployments stays on the page. */
+    /** Selects a new deployment's default page: chaos for a lab, state otherwise. Other pages stay selected, so the user can compare deployments. */
     private void welcome() {
         chaos.set(true);
         if (isShown("state") || isShown("chaos")) {
@@ -57,12 +57,12 @@ final class Navigation {
         }
     }
 
-    /** Runs the action now, and whenever something else is to be shown. */
+    /** Runs the action now, and whenever the navigation state changes. */
     Subscription follow(Runnable action) {
         return Changes.follow(action, offered, chosen, tab, column, chaos, slotMap, tables, console);
     }
 
-    /** Those that have something to say about the deployment. */
+    /** The pages of a place that apply to the current deployment. */
     List<DeploymentPage> pages(Place place) {
         return offered.get().stream().filter(page -> page.place() == place).toList();
     }
@@ -75,7 +75,7 @@ final class Navigation {
                 .or(() -> pages.stream().findFirst());
     }
 
-    /** Whether this page stands in the column. */
+    /** Whether this is the selected page of the side column. */
     boolean isShown(String id) {
         return page(Place.LIVE).filter(page -> page.id().equals(id)).isPresent();
     }
@@ -98,13 +98,13 @@ final class Navigation {
                 .ifPresent(this::show);
     }
 
-    /** Shows a page with a table, and only those rows that hold a text. */
+    /** Shows a page with a table, filtered to the rows that contain a text. */
     void show(String id, String rows) {
         filter(id).set(rows);
         show(id);
     }
 
-    /** What the rows of a page's table must hold; empty for all rows. */
+    /** The filter text of a page's table; empty shows all rows. */
     StringProperty filter(String id) {
         return filters.computeIfAbsent(id, page -> new SimpleStringProperty(""));
     }
@@ -131,12 +131,12 @@ final class Navigation {
         chosen.set(next);
     }
 
-    /** One of {@link Place#TABS}. */
+    /** The selected tab, one of {@link Place#TABS}. */
     ObjectProperty<Place> tab() {
         return tab;
     }
 
-    /** By what the slot map is coloured. */
+    /** The measure by which the slot map is coloured. */
     ObjectProperty<Measure> slotColour() {
         return slotColour;
     }
@@ -156,7 +156,7 @@ final class Navigation {
         return slotMap;
     }
 
-    /** Whether the tables have the place of the picture. */
+    /** Whether the tables replace the picture. */
     BooleanProperty tables() {
         return tables;
     }

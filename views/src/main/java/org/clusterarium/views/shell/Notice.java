@@ -3,15 +3,15 @@ package org.clusterarium.views.shell;
 import java.util.Optional;
 
 /**
- * A line that tells the outcome of an action without stopping the user.
+ * A non-modal message that reports the outcome of an action.
  *
- * @param step what the user can do about it; then it stays until it is closed
+ * @param step a follow-up action that the user can take; with one, the notice stays until it is closed
  */
 public record Notice(Severity severity, String text, Optional<Step> step) {
-    /** @param name on a button */
+    /** A follow-up action; {@code name} is the label of its button. */
     public record Step(String name, Runnable run) {}
 
-    /** A notice about something that is over. */
+    /** Creates a notice without a follow-up action. */
     public Notice(Severity severity, String text) {
         this(severity, text, Optional.empty());
     }

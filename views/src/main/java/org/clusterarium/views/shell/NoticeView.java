@@ -15,9 +15,9 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The newest notice, at the bottom of the window; goes by itself and never takes the focus. */
+/** Shows the newest notice at the bottom of the window. It never takes the focus, and disappears automatically unless it has a follow-up action. */
 final class NoticeView extends HBox {
-    /** A notice stays for a number of ticks. A window that freezes while it builds a view then loses only one of them. */
+    /** A notice's time is counted in ticks, so that a window that freezes while it builds a view loses only one tick. */
     private static final Duration TICK = Duration.millis(250);
 
     private static final int TICKS_SHOWN = 32;

@@ -14,9 +14,9 @@ import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** What can be done about plans and operations, for keys and the palette. */
+/** The actions on plans and operations, for keyboard shortcuts and the command palette. */
 final class OperationActions {
-    /** The palette is searched by name, so that more than a menu could show are of use. */
+    /** The palette is searchable, so it can usefully list more targets than a menu could. */
     private static final int MAX_TARGETS = 400;
 
     private final WindowViewModel window;
@@ -75,7 +75,7 @@ final class OperationActions {
         registry.addAll(this::moves);
     }
 
-    /** Nothing where the application offers no files. */
+    /** The actions that open and save plans; empty if the application offers no file access. */
     private List<WindowAction> files() {
         List<WindowAction> actions = new ArrayList<>();
         window.files(FileAction.OPEN_PLAN)
@@ -106,7 +106,7 @@ final class OperationActions {
         return possible ? Optional.empty() : Optional.of(texts.get(key));
     }
 
-    /** Where the selected slots, and the selected node, can go. */
+    /** One action for each master that the selected slots can move to, or that the selected node can replicate. */
     private List<WindowAction> moves() {
         SlotSet slots = window.selection().slots().get();
         List<WindowAction> actions = new ArrayList<>();

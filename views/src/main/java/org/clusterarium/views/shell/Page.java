@@ -7,36 +7,36 @@ public sealed interface Page {
         return this instanceof All || this instanceof Migration;
     }
 
-    /** Nothing to watch yet: says what to do. */
+    /** No deployment is open yet: the start page is shown. */
     record Empty() implements Page {}
 
     /**
-     * Something takes a while.
+     * A long-running task is in progress.
      *
      * @param title what is being done
-     * @param step the step it is at, possibly empty
+     * @param step the current step, possibly empty
      * @param progress 0 … 1, or negative when it is not known
-     * @param cancel asks for the end of it; called on the window's thread, must not block
+     * @param cancel requests cancellation; called on the window's thread, must not block
      */
     record Loading(String title, String step, double progress, Runnable cancel) implements Page {}
 
     /**
-     * Something failed for good.
+     * A task has failed.
      *
-     * @param what happened, in one sentence
-     * @param why it happened
+     * @param what what happened, in one sentence
+     * @param why the cause
      * @param remedy what the user can do
-     * @param details for people who help the user; copied, never needed to understand the page
+     * @param details technical details to copy for support; never needed to understand the page
      * @param retry tries again; called on the window's thread, must not block
      */
     record Failure(String what, String why, String remedy, String details, Runnable retry) implements Page {}
 
-    /** All deployments, and how they are. */
+    /** The overview of all deployments and their health. */
     record All() implements Page {}
 
     /** The migration from one deployment to another. */
     record Migration() implements Page {}
 
-    /** The deployment of the moment. */
+    /** The currently selected deployment. */
     record Watching() implements Page {}
 }

@@ -11,7 +11,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.TroubleWords;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Says above every page of a deployment that its servers do not let the user in, and leads to the password; takes no room otherwise. */
+/** A bar above every page that says that the servers reject the login, with a button to enter the password. Otherwise it takes no room. */
 final class PasswordBar extends HBox {
     private final ConnectionDialogs dialogs;
     private final TroubleWords words;

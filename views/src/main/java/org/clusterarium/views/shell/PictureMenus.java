@@ -10,7 +10,7 @@ import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.NodeMenuItems;
 
-/** The context menus of nodes and hosts: faults, moves of slots, wizards, and pages about a node. They are made anew each time. */
+/** The context menus of nodes and hosts: faults, moves of slots, wizards, and pages about a node. They are rebuilt each time they open. */
 record PictureMenus(
         FaultItems faults, NodeMenuItems moves, WizardDialogs wizards, Function<NodeId, List<MenuItem>> pages) {
     Optional<ContextMenu> ofNode(NodeId node) {

@@ -150,7 +150,7 @@ final class PictureView extends StackPane {
         }
     }
 
-    /** The view of a second topology is made when it is needed first. */
+    /** Shows or removes the forked simulation beside the picture. Its view is created on first use. */
     private void compare(Optional<Deployment> simulation) {
         if (simulation.isPresent() && other.isEmpty()) {
             other = Optional.of(new OtherFutureView(

@@ -12,7 +12,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.timeline.TimelineBar;
 import org.clusterarium.views.timeline.TimelineViewModel;
 
-/** What a class reads below the picture and the lesson: the sentence in large letters, and the bar of the timeline. */
+/** The footer of presentation mode, below the picture and the lesson: the current sentence in large type, and the timeline bar. */
 final class PresentationFoot extends VBox {
     private final MomentView sentence;
     private final TimelineBar timeline;
@@ -22,7 +22,7 @@ final class PresentationFoot extends VBox {
         sentence = new MomentView(time.moment(), lesson, language);
         timeline = new TimelineBar(time, moment, language);
         getChildren().setAll(sentence, timeline);
-        // between two lessons they would still tell of the lab that has ended
+        // hide them between two lessons, or they would still show the lab that has ended
         ObservableValue<Boolean> isWatching = time.moment().deployment().map(Optional::isPresent);
         sentence.visibleProperty().bind(isWatching);
         timeline.visibleProperty().bind(isWatching);

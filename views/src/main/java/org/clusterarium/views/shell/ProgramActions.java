@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 import org.clusterarium.model.watch.Deployment;
 
 /**
- * What concerns the program rather than a deployment. Nothing here may block.
+ * Actions that concern the program rather than a deployment. None of them may block.
  *
- * @param version lines for a report about a problem
- * @param startLab starts the usual lab, or shows it if it runs
- * @param showcase gives a simulation that has ended, for the start page; the same one each time
+ * @param version the version lines for a bug report
+ * @param startLab starts the default lab, or shows it if it is running
+ * @param showcase supplies a finished simulation for the start page; the same one each time
  * @param quit closes the window and ends the program
  */
 public record ProgramActions(

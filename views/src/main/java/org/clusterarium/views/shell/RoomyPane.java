@@ -5,11 +5,11 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 
-/** With large text on a small screen, a page keeps a size at which all its parts can be read, and scrolls. */
+/** Keeps a page at a readable minimum size, and scrolls it if the window is smaller, as with large text on a small screen. */
 final class RoomyPane extends StackPane {
     /** A window that is smaller than this counts as small. */
     private static final double SMALL_BELOW_EM = 50;
-    /** The least height of the page. */
+    /** The minimum height of the page. */
     private static final double HEIGHT_EM = 50;
 
     private static final double WIDTH_EM = 62;
@@ -30,7 +30,7 @@ final class RoomyPane extends StackPane {
         updates = window.zoomPercent().subscribe(percent -> requestLayout());
     }
 
-    /** Tables fit themselves into any room, and a class cannot scroll. */
+    /** Enables the minimum size. It is off for tables, which fit any size, and for presentations, where the audience cannot scroll. */
     void setWanted(boolean wanted) {
         isWanted = wanted;
         requestLayout();
@@ -40,7 +40,7 @@ final class RoomyPane extends StackPane {
         updates.unsubscribe();
     }
 
-    /** Decides here, when zoom, size and presentation all have their new values. */
+    /** Decides whether to scroll. By the time of the layout, zoom, size and presentation mode all have their new values. */
     @Override
     protected void layoutChildren() {
         double em = window.em();

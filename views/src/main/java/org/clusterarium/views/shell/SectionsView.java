@@ -14,10 +14,7 @@ import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.Messages;
 
-/**
- * The pages of one place, with a switch between them. A page is made when it is shown first: JavaFX goes through all controls of a window for each picture,
- * hidden ones as well.
- */
+/** The pages of one place, with a switch between them. Each page is built on first use, because JavaFX visits all controls in every frame, even hidden ones. */
 final class SectionsView extends VBox {
     private final Place place;
     private final DeploymentPage.Context context;

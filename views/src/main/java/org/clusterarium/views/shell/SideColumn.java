@@ -26,7 +26,7 @@ final class SideColumn extends VBox {
     /** The operation's share of the height: the story stays in sight while it runs. */
     private static final double STRIP_SHARE = 0.45;
 
-    /** A lower column has room for either the chaos panel or the steps of an operation; in em. */
+    /** A shorter column has room for only one of the chaos panel and the steps of an operation; in em. */
     private static final double MIN_HEIGHT_FOR_BOTH = 52;
 
     private final WindowViewModel window;
@@ -40,7 +40,7 @@ final class SideColumn extends VBox {
     private final VBox lessonColumn;
     private final Subscription updates;
 
-    /** An operation that has ended stays on this tab and beside the picture. Other tabs need their width. */
+    /** The tab on which the operation finished. A finished operation is shown only there and on the Live tab; other tabs need their width. */
     private Place finishedOn = Place.LIVE;
 
     /** @param lessonColumn holds the lesson while one is given */
@@ -137,7 +137,7 @@ final class SideColumn extends VBox {
         strip.setMaxHeight(isWhole ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
     }
 
-    /** Takes the details away, which cover the story. */
+    /** Clears the selection, so that its details no longer cover the story. */
     void unselect() {
         window.selection().node().set(Optional.empty());
         window.selection().host().set(Optional.empty());
@@ -152,7 +152,7 @@ final class SideColumn extends VBox {
                 && navigation.chaos().get();
     }
 
-    /** Takes away what covers the page that the user has asked for. */
+    /** Uncovers the page that the user has asked for: folds a plan that fills the column and, for the chaos page, clears the selection. */
     void reveal() {
         if (strip.filling().get()) {
             strip.folded().set(true);

@@ -20,7 +20,7 @@ import org.clusterarium.views.whatif.WhatIfView;
 import org.clusterarium.views.whatif.WhatIfViewModel;
 import org.clusterarium.views.words.Messages;
 
-/** What a person can do with simulations of the deployment that is shown, and with those that are shown. Belongs to the window's thread. */
+/** The simulation actions: copy the shown deployment, forecast failures, rehearse a plan, and fork or open a simulation. Use on the window's thread. */
 final class SimulatingViewModel {
     private final ObjectProperty<Optional<Simulations>> simulations = new SimpleObjectProperty<>(Optional.empty());
     private final MomentViewModel moment;
@@ -28,7 +28,7 @@ final class SimulatingViewModel {
     private final Executor windowThread;
     private Optional<WhatIf> whatIf = Optional.empty();
 
-    /** What would happen, and for how long. */
+    /** The two models of the <i>What if</i> page: the effect of a failure, and how long it would last. */
     record WhatIf(WhatIfViewModel losses, ForecastViewModel durations) {}
 
     SimulatingViewModel(MomentViewModel moment, StagedPlanViewModel staged, Executor windowThread) {
@@ -37,12 +37,12 @@ final class SimulatingViewModel {
         this.windowThread = windowThread;
     }
 
-    /** How clusters are simulated; empty while the application offers no simulations. */
+    /** The simulation service; empty while the application offers none. */
     ObjectProperty<Optional<Simulations>> simulations() {
         return simulations;
     }
 
-    /** Made when it is needed first. It outlives the language, and so does what a person has chosen and asked. */
+    /** The <i>What if</i> models, created on first use. They survive a change of language, with the user's selections and questions. */
     WhatIf whatIf(Locale language) {
         Messages texts = Messages.of(WhatIfView.class, "WhatIf", language);
         Messages ofDurations = Messages.of(WhatIfView.class, "Forecast", language);
@@ -67,7 +67,7 @@ final class SimulatingViewModel {
         return made;
     }
 
-    /** The simulation that is shown, if it is one that can be told apart from its clock. */
+    /** The shown deployment, if it is a simulation and the simulation service is available. */
     Optional<Deployment> shown() {
         return simulations
                 .get()
@@ -75,12 +75,12 @@ final class SimulatingViewModel {
                 .filter(shown -> shown.clock().isPresent());
     }
 
-    /** Simulates what is shown. */
+    /** Starts a simulated copy of the shown deployment. */
     void copy() {
         simulations.get().ifPresent(port -> moment.deployment().get().ifPresent(port::copy));
     }
 
-    /** How a plan is tried on a copy of the cluster that is shown; empty where there is none to copy, or where newcomers that a copy lacks take part. */
+    /** An action that stages a plan on a simulated copy of the shown cluster. Empty if there is no cluster to copy, or if the plan uses new nodes. */
     Optional<Runnable> rehearsal(Plan plan) {
         DeploymentSnapshot now = moment.snapshot().get();
         boolean isPossible = moment.clock().isEmpty()
@@ -96,18 +96,18 @@ final class SimulatingViewModel {
                                 port.copy(shown).thenAccept(copy -> windowThread.execute(() -> staged.stage(plan)))));
     }
 
-    /** Shows another future of the simulation, from the moment shown on. */
+    /** Forks the simulation at the displayed moment, and shows the fork. */
     void fork() {
         withSimulation((port, shown) -> port.fork(shown, moment.timeMicros().get()));
     }
 
-    /** Another future of the simulation may be wanted from the moment shown on. */
+    /** Notifies the simulation service that the user may soon fork at the displayed moment. */
     void expectFork() {
         withSimulation(
                 (port, shown) -> port.expectFork(shown, moment.timeMicros().get()));
     }
 
-    /** Tells all that decides what the simulation did, on the window's thread. */
+    /** Passes the simulation's description, with all inputs that determine its run, to the reader on the window's thread. */
     void describe(Consumer<String> reader) {
         withSimulation((port, shown) ->
                 port.describe(shown).thenAccept(text -> windowThread.execute(() -> reader.accept(text))));

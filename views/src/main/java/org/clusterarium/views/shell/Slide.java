@@ -19,7 +19,7 @@ import org.clusterarium.views.timeline.TimelineViewModel;
 import org.clusterarium.views.topology.TopologyView;
 import org.clusterarium.views.topology.TopologyViewModel;
 
-/** What a class sees, as pictures of 1280 × 720 pixels: topology, sentence and timeline. It is in no window, so the user can go on. For the window's thread. */
+/** Renders the presentation view (topology, sentence and timeline) off-screen at 1280 × 720 pixels, so the user can keep working. Use on the window's thread. */
 public final class Slide {
     private static final int WIDTH = 1280;
     private static final int HEIGHT = 720;

@@ -19,7 +19,7 @@ import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** Leads from a slot that holds much to the plan that moves it to the master with the least data. */
+/** Offers a button that stages the move of a heavy slot to the master that uses the least memory. */
 final class SlotMover {
     private final WindowViewModel window;
     private final Messages texts;
@@ -29,10 +29,10 @@ final class SlotMover {
         texts = Messages.of(KeySpaceView.class, "Keyspace", language);
     }
 
-    /** Nothing where there are no slots to move, or only one master. */
+    /** The button for the slot of a table row; empty if there are no slots to move, or only one master. */
     List<Node> about(Row row) {
         DeploymentSnapshot now = window.moment().snapshot().get();
-        // keys that are only large leave the choice to the page of the slots
+        // rows of large keys get no button; the user chooses on the slots page
         String slot = row.text("type").isEmpty() ? row.text("slot") : "";
         if (slot.isEmpty() || !now.topology().has(Capability.SLOTS)) {
             return List.of();

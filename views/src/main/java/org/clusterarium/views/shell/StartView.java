@@ -15,7 +15,7 @@ import org.clusterarium.views.words.Messages;
 
 /** What a window without a deployment offers, beside a live picture: start a lab, connect to servers, open a lesson. */
 final class StartView extends HBox {
-    /** All of them are in the menu at the top left. */
+    /** The start page lists only this many saved connections; the menu at the top left has all of them. */
     private static final int MAX_SAVED = 3;
 
     private final WindowViewModel window;
@@ -35,7 +35,7 @@ final class StartView extends HBox {
         setMinHeight(0);
         getStyleClass().add("start-view");
         getChildren().setAll(card, picture);
-        // the application offers its ways one after the other while it starts
+        // the application provides these services one after the other while it starts
         List<Subscription> offers = List.of(
                 window.connections().subscribe(known -> show()),
                 window.labs().subscribe(known -> show()),

@@ -18,7 +18,7 @@ import org.clusterarium.views.whatif.NextFailureView;
 import org.clusterarium.views.whatif.WhatIfView;
 import org.clusterarium.views.words.Messages;
 
-/** What is wrong, what would happen if another host failed, and what happened. */
+/** The side column's state page: the findings, the effect of the next host failure, and the story of recent events. */
 final class StateColumn extends VBox {
     private static final int MAX_HOSTS = 100;
     private static final PseudoClass RECORDED = PseudoClass.getPseudoClass("recorded");
@@ -41,7 +41,7 @@ final class StateColumn extends VBox {
         next = new NextFailureView(
                 window.simulating().whatIf(of.language()).losses(), of.texts(WhatIfView.class, "WhatIf"));
         ScrollPane checks = new DetailsScroll(Parts.column("state-column", findings, next));
-        // the story keeps its least height, however many findings there are
+        // the story keeps its minimum height, however many findings there are
         story.setPrefHeight(0);
         VBox.setVgrow(story, Priority.ALWAYS);
         getStyleClass().add("state-column");
@@ -57,7 +57,8 @@ final class StateColumn extends VBox {
 
     void pulse(long elapsedWallMicros) {
         findings.pulse();
-        // a class shall guess first, and the loss of each of many hosts takes long to compute
+        // hidden in labs, where a class should guess first, and with many hosts, where computing each loss takes too
+        // long
         boolean isTold =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
                         && window.moment().snapshot().get().hosts().size() <= MAX_HOSTS

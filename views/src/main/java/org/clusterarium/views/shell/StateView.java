@@ -12,11 +12,11 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** A page in the place of the deployment: it is on its way, or failed. */
+/** The loading page or failure page that is shown in place of a deployment. */
 final class StateView extends StackPane {
     private final Messages messages;
 
-    /** @param page something that is on its way, or failed */
+    /** @param page a {@link Page.Loading} or a {@link Page.Failure} */
     StateView(Page page, Messages messages) {
         this.messages = messages;
         getStyleClass().add("state-view");
@@ -36,7 +36,7 @@ final class StateView extends StackPane {
         ProgressBar bar =
                 new ProgressBar(loading.progress() < 0 ? ProgressBar.INDETERMINATE_PROGRESS : loading.progress());
         bar.setMaxWidth(Double.MAX_VALUE);
-        // the card is as low as it can be
+        // the card has its minimum height, which would squeeze the bar
         bar.setMinHeight(USE_PREF_SIZE);
         Button cancel = new Button(messages.get("loading.cancel"));
         cancel.setId("loading-cancel");

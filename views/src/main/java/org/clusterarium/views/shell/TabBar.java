@@ -13,7 +13,7 @@ import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The tabs in the top bar. One that has nothing about the deployment is hidden. */
+/** The tabs in the top bar. A tab without a page for the current deployment is hidden. */
 final class TabBar extends HBox {
     private static final List<String> ICONS = List.of(
             "mdi2g-graph-outline", "mdi2s-speedometer", "mdi2d-database-outline", "mdi2h-history", "mdi2t-tune");
@@ -43,7 +43,7 @@ final class TabBar extends HBox {
         }));
     }
 
-    /** Icons take the place of the words where there is no room for these. */
+    /** Shows icons instead of the tabs' names, for a narrow window. */
     void setTerse(boolean isTerse) {
         tabs.values()
                 .forEach(

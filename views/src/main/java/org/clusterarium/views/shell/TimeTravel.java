@@ -20,12 +20,12 @@ import org.clusterarium.views.history.MomentField;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /**
- * Shows any moment of the history in the timeline. What the session still has in memory is shown from there, with all details. Anything older is read from the
- * history and replayed like a recording.
+ * Jumps to any past moment in the timeline. A moment that is still in memory is shown with all details. An older one is read from the history and replayed like a
+ * recording.
  */
 final class TimeTravel implements HistoryView.Navigation {
     private static final long AROUND_MICROS = 5 * Period.MINUTE;
-    /** So much the timeline shows at first. */
+    /** The time span that the timeline shows after a jump. */
     private static final long SHOWN_MICROS = Period.MINUTE;
     /** The first sign of an incident is stored no later than this after its start. */
     private static final long FIRST_SIGN_MICROS = 30_000_000;
@@ -34,7 +34,7 @@ final class TimeTravel implements HistoryView.Navigation {
     private final MomentViewModel moment;
     private int trip;
 
-    /** What is read in the background; it returns what the window does with it. */
+    /** A background read of the history. It returns the action to run afterwards on the window's thread. */
     private interface Reading {
         Runnable read(History history) throws IOException;
     }
@@ -73,7 +73,7 @@ final class TimeTravel implements HistoryView.Navigation {
                 .ifPresent(Runnable::run);
     }
 
-    /** Goes to the change of the topology before (-1) or after (1) all that the timeline has. */
+    /** Jumps to the nearest topology change before (-1) or after (1) the range that the timeline holds. */
     void beyond(int direction) {
         present().ifPresent(present -> {
             Timeline shown = moment.timeline().orElseThrow();
@@ -93,7 +93,7 @@ final class TimeTravel implements HistoryView.Navigation {
         });
     }
 
-    /** @param slackMicros if something happens so soon after the moment, that is shown */
+    /** @param slackMicros if an event occurs within this time after the moment, the timeline shows that event instead */
     private void go(long micros, long untilMicros, long slackMicros) {
         present().ifPresent(present -> {
             long now = present.nowMicros();

@@ -3,7 +3,7 @@ package org.clusterarium.views.shell;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Small steps of the moment through the recorded past. */
+/** Steps the displayed moment backward and forward through the recorded past, 100 ms at a time. */
 final class TimelineSteps {
     private static final long STEP_MICROS = 100_000;
 
@@ -17,7 +17,7 @@ final class TimelineSteps {
         moment.seek(moment.timeMicros().get() - STEP_MICROS);
     }
 
-    /** In the present of a simulation until the next message is sent or arrives; does nothing in any other present. */
+    /** Steps forward. A live simulation runs until the next message is sent or arrives; any other live deployment does nothing. */
     void forward() {
         if (moment.live().get()) {
             moment.advance(SimulationClock::step);

@@ -42,7 +42,7 @@ import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The top bar: what is watched and how it is, the tabs, what may be done with it, the search, and the settings of the window. */
+/** The top bar: the deployment picker with its health icon, the tabs, the operations menu, the search, and the window's settings. */
 final class TopBarView extends HBox {
     private static final double TERSE_BELOW_EM = 96;
     private static final double TERSE_TABS_BELOW_EM = 76;
@@ -116,7 +116,7 @@ final class TopBarView extends HBox {
         updateWork();
     }
 
-    /** The items are made anew whenever they are looked at; the whole menu is off where nothing can be changed. */
+    /** Rebuilds the operations menu, which happens each time it opens. The whole menu is disabled if the deployment cannot be changed. */
     private void updateWork() {
         wizards.ifPresent(known -> {
             operate.setText(known.gate().menuName());
@@ -141,7 +141,7 @@ final class TopBarView extends HBox {
         appear(operateBox, wizards.isPresent());
     }
 
-    /** The state is put into words on the page of the state. */
+    /** Shows the health state as an icon in the picker. The state page describes it in words. */
     private void showState(Optional<HealthVerdict> standing) {
         picker.setAccessibleHelp(
                 standing.map(known -> words.name(known.health().state()) + ". ").orElse("")
@@ -243,7 +243,7 @@ final class TopBarView extends HBox {
         });
     }
 
-    /** What concerns the deployment shown is hidden on the page of all deployments. */
+    /** Shows a part if it is needed, except on the pages about several deployments. */
     private void appear(Region part, boolean isNeeded) {
         Parts.show(part, isNeeded && !window.page().get().isAboutSeveral());
     }
@@ -332,7 +332,7 @@ final class TopBarView extends HBox {
         return items;
     }
 
-    /** Nothing if there would be nothing in it. */
+    /** A submenu with one item for each entry; empty if there are no entries. */
     private <T> Optional<MenuItem> submenu(String name, List<T> entries, Function<T, MenuItem> item) {
         Menu menu = new Menu(messages.get("picker." + name));
         menu.setId("picker-" + name);
@@ -373,7 +373,7 @@ final class TopBarView extends HBox {
         return item;
     }
 
-    /** Its name, and what kind it is. */
+    /** A deployment's display title: its name and its kind. */
     static String title(Deployment deployment, Messages messages) {
         String kind = deployment.present().equals(deployment)
                 ? deployment.kind().name().toLowerCase(Locale.ROOT)

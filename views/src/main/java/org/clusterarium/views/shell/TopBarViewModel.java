@@ -12,12 +12,12 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** What the pills of the top bar say about the moment shown. */
+/** The state of the top bar's pills (status badges) for the displayed moment. */
 public final class TopBarViewModel {
-    /** Where the moment stands. */
+    /** The playback state. */
     public enum MomentKind {
         LIVE,
-        /** The present, of which nothing is known: no node answers. */
+        /** Live, but no node replies. */
         SILENT,
         /** Time waits for the messages of an election, or while a step is explained. */
         SLOWED,
@@ -26,10 +26,10 @@ public final class TopBarViewModel {
     }
 
     /**
-     * The pills.
+     * The values of the pills.
      *
      * @param simulated whether time is virtual
-     * @param label of a connection; NONE for all else
+     * @param label the connection's label; NONE for all other deployments
      * @param replaySpeed deployment time per wall time; only shown during replay
      */
     public record Pills(

@@ -14,7 +14,7 @@ import javafx.scene.input.KeyCombination;
  */
 public record WindowAction(String id, String name, List<KeyCombination> keys, Optional<String> obstacle, Runnable run) {
 
-    /** Does it, unless there is an obstacle; tells whether it was done. */
+    /** Runs the action unless it has an obstacle. Returns whether it ran. */
     public boolean runIfPossible() {
         if (obstacle.isPresent()) {
             return false;

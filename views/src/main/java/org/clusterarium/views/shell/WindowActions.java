@@ -25,7 +25,7 @@ import org.clusterarium.views.words.NodeNames;
 
 /** Fills the registry with everything the window can do. */
 final class WindowActions {
-    /** What actions reach beside the state of the window. */
+    /** The parts of the view that actions need in addition to the window's view model. */
     interface Reach {
         /** Shows a page by its name, e.g. {@code charts}, or colours the slot map, e.g. by {@code keys}. */
         void select(String name);
@@ -47,7 +47,7 @@ final class WindowActions {
         void toNextEvent();
     }
 
-    /** With more hosts than this, a list of all faults would be a wall. */
+    /** With more hosts than this, the detailed faults of each host are left out, because the list would be too long. */
     private static final int MAX_LISTED = 10;
 
     private static final long MINUTE = 60_000_000;
@@ -139,7 +139,7 @@ final class WindowActions {
                 .map(run -> new WindowAction(id, messages.get("action." + id), List.of(), obstacle, run));
     }
 
-    /** Nothing where the application offers no such thing. */
+    /** The action, or an empty stream if the application does not provide it. */
     private Stream<WindowAction> offered(String id, String key, Optional<Runnable> action) {
         Optional<String> obstacle = id.startsWith("save") ? needsDeployment() : Optional.empty();
         return action.stream()
@@ -280,7 +280,7 @@ final class WindowActions {
                 : Optional.empty();
     }
 
-    /** Help is the list of all actions with their keys. */
+    /** The About and Quit actions. There is no Help action: the palette lists all actions with their keys. */
     private List<WindowAction> program() {
         return window.program().get().stream()
                 .flatMap(program -> Stream.of(
@@ -336,7 +336,7 @@ final class WindowActions {
         return actions;
     }
 
-    /** What can be done to the nodes of a host, and to the host, for the action search. */
+    /** The additional faults of a host and its nodes, for the command palette. */
     private Stream<WindowAction> furtherFaults(HostStatus host) {
         NodeNames names = NodeNames.of(window.moment().snapshot().get());
         FaultWords words = new FaultWords(messages.locale());

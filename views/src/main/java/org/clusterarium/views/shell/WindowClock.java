@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javafx.animation.AnimationTimer;
 
-/** The pulses of the display, and alarms on the thread of the window. */
+/** The JavaFX clock of {@link FrameDriver}: display pulses, and timers that fire on the window's thread. */
 final class WindowClock implements FrameDriver.Clock {
     private final Executor windowThread;
     private final AnimationTimer pulses;

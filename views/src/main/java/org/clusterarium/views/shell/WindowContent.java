@@ -30,7 +30,7 @@ import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
-/** Everything in the window in one language; made anew when the language changes, while the view models of the window stay. */
+/** The whole content of the window in one language. It is rebuilt when the language changes; the view models are kept. */
 final class WindowContent extends StackPane {
     private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
     private static final PseudoClass WITH_LESSON = PseudoClass.getPseudoClass("with-lesson");
@@ -134,13 +134,13 @@ final class WindowContent extends StackPane {
         page.setBottom(foot.orElse(null));
         page.pseudoClassStateChanged(PRESENTED, isPresenting);
         lesson.ifPresent(view -> view.setPresented(isPresenting));
-        // or it would go from the bar to the next control, with a frame around it
+        // otherwise the focus would move from the hidden bar to the next control, and show a focus ring there
         requestFocus();
     }
 
     private VBox top() {
         VBox top = new VBox(topBar, emptyNodes, password);
-        // a page that is too high must not take its clicks
+        // a page that is too tall must not take the top bar's clicks
         top.setViewOrder(-1);
         if (Keys.isMac()) {
             top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
@@ -148,7 +148,7 @@ final class WindowContent extends StackPane {
         return top;
     }
 
-    /** Screen readers do not find what a dialog covers. */
+    /** Hides the page from screen readers while a dialog covers it. */
     @Override
     public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return attribute == AccessibleAttribute.CHILDREN && isCovered()
@@ -156,7 +156,7 @@ final class WindowContent extends StackPane {
                 : super.queryAccessibleAttribute(attribute, parameters);
     }
 
-    /** The dialog that asks for a name is made when it is needed first. */
+    /** Creates the confirmation dialog, which asks for a name, on first use. */
     private void confirm(Messages texts) {
         if (confirmation.isEmpty()) {
             ConfirmView made = new ConfirmView(window.operations(), texts);
@@ -167,8 +167,8 @@ final class WindowContent extends StackPane {
     }
 
     /**
-     * The view of what is watched, with most of the window's controls: made when it is needed first, so that the window is painted before.
-     * Call it earlier, in an idle moment, to have it ready.
+     * The deployment view, which has most of the window's controls. It is built on first use, so that the window appears sooner. Call this when idle to build it
+     * ahead of time.
      */
     final DeploymentView deployment() {
         DeploymentView known = deployment;
@@ -183,14 +183,14 @@ final class WindowContent extends StackPane {
         registry.actions().stream().filter(one -> one.id().equals(action)).forEach(WindowAction::runIfPossible);
     }
 
-    /** A dialog covers the window, but not the menu bar of the system. */
+    /** Runs an action from the system menu bar, which dialogs do not cover. While a dialog is open, only Quit works. */
     private void runFromMenuBar(String action) {
         if (!isCovered() || action.equals("quit")) {
             run(action);
         }
     }
 
-    /** Made when it is opened first; below the ghost of what is dragged. */
+    /** Opens the command palette. It is created on first use, below the drag ghost. */
     private void openPalette() {
         if (palette.isEmpty()) {
             CommandPaletteView made =
@@ -201,7 +201,7 @@ final class WindowContent extends StackPane {
         palette.get().open();
     }
 
-    /** Any text that the user types can be the name of a key. */
+    /** The palette action that opens the typed text as a key name; empty if keys cannot be read. */
     private Optional<WindowAction> showKey(String name) {
         Runnable show = () -> {
             window.navigation().show("keysearch");
@@ -217,7 +217,7 @@ final class WindowContent extends StackPane {
         return registry;
     }
 
-    /** Whether something over the window takes the keys. */
+    /** Whether a dialog or the palette covers the window and receives the key presses. */
     boolean isCovered() {
         return palette.filter(CommandPaletteView::isOpen).isPresent() || hasDialog();
     }
@@ -228,7 +228,7 @@ final class WindowContent extends StackPane {
                 || window.operations().asking().get().isPresent();
     }
 
-    /** Whether the page changes only when servers tell something new. */
+    /** Whether the page is static: it changes only when the servers report something new. */
     boolean standsStill() {
         return window.page().get().isAboutSeveral()
                 || start().isPresent() && window.moment().unattended().get()
@@ -308,7 +308,7 @@ final class WindowContent extends StackPane {
         migration.ifPresent(MigrationView::takeFocus);
     }
 
-    /** A class waits for the lab of the next lesson, and has nothing to choose. */
+    /** Whether a lesson is being presented. While its lab starts, the start page and the overview are left blank. */
     private boolean isBetweenLessons() {
         return window.presenting().get() && window.lesson().isBeside().get();
     }
@@ -331,7 +331,7 @@ final class WindowContent extends StackPane {
         window.tell(new Notice(Notice.Severity.WARNING, messages.get("fault.failed", what, reason)));
     }
 
-    /** The way of the actions to tabs, palette and timeline. */
+    /** Gives the actions access to tabs, palette and timeline. */
     private final class Reach implements WindowActions.Reach {
         @Override
         public void select(String name) {

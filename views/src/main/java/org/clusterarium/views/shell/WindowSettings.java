@@ -24,7 +24,7 @@ public record WindowSettings(
         boolean isMaximized) {
     public static final WindowSettings DEFAULT = new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 100, 1440, 900);
 
-    /** More than any window manager draws around a window. */
+    /** An upper bound for the frame that a window manager draws around a window, in pixels. */
     private static final int FRAME_WIDTH = 20;
 
     private static final int FRAME_HEIGHT = 60;
@@ -39,10 +39,10 @@ public record WindowSettings(
     }
 
     /**
-     * Returns a copy that fits a screen which may be smaller than the window and its frame: otherwise the title bar would lie above it.
+     * Returns a copy whose window, with its frame, fits the screen. Otherwise the title bar could lie above the screen's edge.
      *
-     * @param screenWidth without what the system keeps for itself, in pixels
-     * @param screenHeight likewise
+     * @param screenWidth the usable width in pixels, without the system's bars
+     * @param screenHeight the usable height in pixels
      */
     public WindowSettings fitting(double screenWidth, double screenHeight) {
         return new WindowSettings(

@@ -16,7 +16,7 @@ final class WindowSize {
         height = saved.height();
     }
 
-    /** @param isMaximized if so, the size that the window has otherwise stays */
+    /** @param isMaximized if true, the stored non-maximised size is kept */
     void set(double newWidth, double newHeight, boolean isMaximized) {
         isLarge = newWidth >= LARGE_FROM;
         if (!isMaximized) {
@@ -33,7 +33,7 @@ final class WindowSize {
         return height;
     }
 
-    /** At 100 % zoom. It is a fifth larger in a window that is at least 1,800 pixels wide. */
+    /** The font size in pixels at 100 % zoom. It is a fifth larger in a window that is at least 1,800 pixels wide. */
     double font() {
         return Palette.BASE_FONT_SIZE * (isLarge ? LARGE_FONT : 1);
     }

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WindowView extends StackPane {
     private static final long NANOS_PER_MICRO = 1_000;
-    /** A longer pause between two frames (a sleeping machine) does not run replayed time ahead by more than this. */
+    /** The most that replayed time advances in one frame, even after a longer pause such as the machine sleeping. */
     private static final long LONGEST_FRAME_MICROS = FramePace.UNSEEN_CALM / NANOS_PER_MICRO;
 
     private static final int FRAMES_FOR_FLEET = 100;
@@ -129,22 +129,22 @@ public final class WindowView extends StackPane {
         window.moment()
                 .deployment()
                 .get()
-                // behind the page of all deployments, servers are asked as little as all others
+                // while a page about several deployments is shown, poll this one as rarely as the others
                 .filter(shown ->
                         shown.remote().isEmpty() || !window.page().get().isAboutSeveral())
                 .ifPresent(shown -> shown.untouched(driver.isCalm()));
         pulse(Math.min(elapsedNanos / NANOS_PER_MICRO, LONGEST_FRAME_MICROS));
-        // time goes on in a window that is minimised, but its pictures are invisible
+        // time advances in a minimised window, but drawing is skipped
         if (audience() != FramePace.Audience.NOBODY) {
             draw();
         }
-        // the third frame begins when the first is on the screen; the page of all deployments gives its answer first
+        // build the deployment view once the first frame is on screen (frame 3); later if the overview must load first
         if (content != null && ++frames == (window.page().get() instanceof Page.All ? FRAMES_FOR_FLEET : 3)) {
             content.deployment();
         }
     }
 
-    /** What changes only when something happens. */
+    /** The parts of a snapshot whose change wakes the render loop: hosts, and each node's flags, master and slots. */
     private static List<Object> state(DeploymentSnapshot now) {
         List<Object> state = new ArrayList<>(now.hosts());
         now.topology()
@@ -193,7 +193,7 @@ public final class WindowView extends StackPane {
         }
     }
 
-    /** No control has the focus at first: keys mean the window. */
+    /** Styles a new scene and focuses the content, so that at first no control has the focus and keys go to the window. */
     private void enter() {
         dress();
         if (content != null) {
@@ -212,10 +212,7 @@ public final class WindowView extends StackPane {
         scene.getStylesheets().add(zoomSheet);
     }
 
-    /**
-     * Menus and tooltips take the style sheets of the scene over, but not the style of this node. Icons set their own font size, so that
-     * em means nothing to them.
-     */
+    /** A style sheet for a zoom factor. Menus and tooltips inherit the scene's style sheets but not this node's style, and icons ignore em sizes. */
     static String zoomSheet(double zoom) {
         String css = ".root { -fx-font-size: " + Palette.BASE_FONT_SIZE * zoom + "px; }"
                 + ".ikonli-font-icon { -fx-icon-size: " + 16 * zoom + "px; }"
@@ -251,8 +248,8 @@ public final class WindowView extends StackPane {
     }
 
     /**
-     * Trees and lists take the space bar for themselves; here it pauses time unless something is typed or pressed with it. A presenter's remote turns the
-     * pages of a lesson even if a button has the focus.
+     * Intercepts keys that controls would consume: Space pauses time, unless the user is typing or pressing a control with it. A presentation remote turns a
+     * lesson's pages even if a button has the focus.
      */
     private void onSpace(KeyEvent event) {
         boolean isPresenting = window.presenting().get();
@@ -286,7 +283,7 @@ public final class WindowView extends StackPane {
         }
     }
 
-    /** Runs actions by their id without a key, e.g. {@code show.charts}; unknown and impossible ones are left out. */
+    /** Runs actions by their id, e.g. {@code show.charts}. Unknown and disabled actions are skipped. */
     public void run(String... actionIds) {
         WindowContent shown = content;
         if (shown != null) {
@@ -303,7 +300,7 @@ public final class WindowView extends StackPane {
         return content;
     }
 
-    /** What Esc gives up: the selection first, then the staged plan. A presentation ends only when it is pressed again: some remotes send it. */
+    /** The Esc key: clears the selection first, then the staged plan. Ending a presentation takes two presses, because some remotes send Esc. */
     record EscapeKey(WindowViewModel window) {
         void press() {
             SelectionViewModel selection = window.selection();

@@ -139,7 +139,7 @@ public final class WindowViewModel {
         return selection;
     }
 
-    /** Outlives the language, and so does what a person has zoomed or folded. */
+    /** The timeline's model. It survives a change of language, with the user's zoom and folding. */
     TimelineViewModel timeline() {
         return timeline;
     }
@@ -152,7 +152,7 @@ public final class WindowViewModel {
         return navigation;
     }
 
-    /** How the deployment is: the one answer in the window. */
+    /** The deployment's health; the single source of it for the whole window. */
     public HealthViewModel health() {
         return health;
     }
@@ -162,22 +162,22 @@ public final class WindowViewModel {
         return fleet;
     }
 
-    /** The keys that are looked for, and the one that is looked at. */
+    /** The key search, and the key that is open. */
     public KeySearchViewModel keys() {
         return keys;
     }
 
-    /** What was typed, and what servers answered. */
+    /** The console: typed commands and the servers' replies. */
     ConsoleViewModel console() {
         return console;
     }
 
-    /** What takes the memory of the deployment. */
+    /** The analysis of which keys use the deployment's memory. */
     public KeySpaceViewModel keySpace() {
         return keySpace;
     }
 
-    /** What was recorded of the deployment. */
+    /** The deployment's recorded history. */
     public HistoryViewModel history() {
         return history;
     }
@@ -232,7 +232,8 @@ public final class WindowViewModel {
         }
         Optional<Deployment> before = moment.deployment().get();
         if (before.filter(deployment::equals).isEmpty()) {
-            // what has begun anew has nothing in common with what stands beside it, and servers have another time
+            // keep the comparison only for a known simulation or a fork: a new run is unrelated, and real servers have
+            // another clock
             boolean isComparable = deployment.clock().isPresent()
                     && (!isNew || deployment.origin().isPresent());
             compared.set(compared.get()
@@ -247,7 +248,7 @@ public final class WindowViewModel {
         page.set(new Page.Watching());
     }
 
-    /** Forgets a deployment that is gone, e.g. a closed lab. */
+    /** Removes a deployment that is gone, e.g. a closed lab. */
     public void remove(Deployment deployment) {
         deployments.remove(deployment);
         if (compared.get().filter(deployment::equals).isPresent()) {
@@ -302,7 +303,7 @@ public final class WindowViewModel {
         return reduceMotion;
     }
 
-    /** 100 … 200. */
+    /** The zoom in percent, from 100 to 200. */
     public IntegerProperty zoomPercent() {
         return zoomPercent;
     }
@@ -333,7 +334,7 @@ public final class WindowViewModel {
         return refresh;
     }
 
-    /** How something is done with a file that the user chooses; set by the application, empty while there is no way. Must not block. */
+    /** The handler of a file action, which lets the user choose the file; set by the application, empty while unavailable. Must not block. */
     public ObjectProperty<Optional<Runnable>> files(FileAction action) {
         return files.computeIfAbsent(action, first -> new SimpleObjectProperty<>(Optional.empty()));
     }
@@ -348,17 +349,17 @@ public final class WindowViewModel {
         return lesson;
     }
 
-    /** What is done to a lab line by line. */
+    /** The experiment: a script that runs against a lab line by line. */
     public ExperimentViewModel experiment() {
         return experiment;
     }
 
-    /** What broke while the window was not in use. */
+    /** The failures that occurred while the window was not in use. */
     public MissedEvents missed() {
         return missed;
     }
 
-    /** Whether a class looks at the window: large type, and nothing that only an operator needs. */
+    /** Whether presentation mode is on: large type, and none of the controls that only an operator needs. */
     public ReadOnlyBooleanProperty presenting() {
         return presenting;
     }
@@ -380,7 +381,7 @@ public final class WindowViewModel {
         return simulating.simulations();
     }
 
-    /** What is shown beside the deployment, at the same moment; empty for nothing. */
+    /** The simulation that is shown beside the deployment at the same moment, for comparison; empty if there is none. */
     public ObjectProperty<Optional<Deployment>> compared() {
         return compared;
     }
@@ -407,17 +408,17 @@ public final class WindowViewModel {
         endable().ifPresent(shown -> labs.get().ifPresent(known -> known.end(shown)));
     }
 
-    /** What happens to files dropped onto the window; set by the application, empty while it takes none. Must not block. */
+    /** The handler of files dropped onto the window; set by the application, empty while it accepts none. Must not block. */
     public ObjectProperty<Optional<Consumer<List<Path>>>> droppedFiles() {
         return droppedFiles;
     }
 
-    /** How a plan is saved as a file; set by the application, empty while there is no way. Must not block. */
+    /** Saves a plan as a file; set by the application, empty while unavailable. Must not block. */
     public ObjectProperty<Optional<Consumer<Plan>>> savePlan() {
         return savePlan;
     }
 
-    /** How a table is saved as CSV; set by the application, empty while there is no way. Must not block. */
+    /** Saves a table as CSV; set by the application, empty while unavailable. Must not block. */
     public ObjectProperty<Optional<InvestigationView.Saver>> saveTable() {
         return saveTable;
     }
@@ -427,7 +428,7 @@ public final class WindowViewModel {
         return program;
     }
 
-    /** How servers of others are connected to; set by the application, empty while it offers none. */
+    /** The service that connects to the user's own servers; set by the application, empty while unavailable. */
     public ObjectProperty<Optional<Connections>> connections() {
         return connections;
     }
@@ -442,7 +443,7 @@ public final class WindowViewModel {
         return maximized;
     }
 
-    /** What is done when {@link #settings()} have changed; set by the application (save them soon). Must not block. */
+    /** The callback for changes of {@link #settings()}; set by the application, which should save them soon. Must not block. */
     public ObjectProperty<Runnable> remember() {
         return remember;
     }

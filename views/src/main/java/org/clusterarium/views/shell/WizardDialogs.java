@@ -26,7 +26,7 @@ import org.clusterarium.views.wizard.catalog.WizardGate;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
 
-/** The wizards, over the window, and the ways to them: top bar, context menus, keys, palette. What cannot be opened says why. */
+/** The overlay that holds the wizards, and the menu items and actions that open them. A wizard that cannot be opened shows the reason. */
 final class WizardDialogs extends StackPane {
     private final WindowViewModel window;
     private final Locale language;
@@ -52,7 +52,7 @@ final class WizardDialogs extends StackPane {
                         .ifPresentOrElse(
                                 kind -> open(kind, action.node(), Optional.empty()),
                                 () -> window.navigation().show(action.page())));
-        // after the frame, which closes what is open when another deployment is shown
+        // subscribe after the wizard frame, which closes the open wizard when another deployment is shown
         deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));
     }
 
@@ -93,7 +93,7 @@ final class WizardDialogs extends StackPane {
         return gate;
     }
 
-    /** The view is made with the first wizard: a start of the window need not wait for it. */
+    /** Opens a wizard. The view is created on first use, so that the window starts faster. */
     private void open(WizardRequest request) {
         if (view.isEmpty()) {
             view = Optional.of(new WizardView(frame, WizardForms::of, language));
@@ -121,12 +121,12 @@ final class WizardDialogs extends StackPane {
                                 host.or(() -> Optional.of(WizardCatalog.NEW_HOST))));
     }
 
-    /** Makes masters alike by a measure. */
+    /** Opens the wizard that rebalances the masters by a measure. */
     void rebalance(Measure by) {
         open(new RebalanceViewModel(Optional.of(by), language));
     }
 
-    /** All wizards, for the top bar; about the node or host that is selected. */
+    /** The menu items of all wizards, for the top bar. They apply to the selected node or host. */
     List<MenuItem> menu() {
         return Parts.separated(Stream.of(WizardKind.Group.values())
                 .map(group -> offered()
@@ -144,12 +144,12 @@ final class WizardDialogs extends StackPane {
                 .filter(gate::fits);
     }
 
-    /** Those about a host, for its context menu. */
+    /** The wizards for a host's context menu. */
     List<MenuItem> aboutHost(String host) {
         return List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host)));
     }
 
-    /** Those about a node, for its context menu. */
+    /** The wizards for a node's context menu. */
     List<MenuItem> aboutNode(NodeId id) {
         ClusterTopology topology = window.moment().snapshot().get().topology();
         Optional<ClusterNode> node = topology.node(id);

@@ -17,7 +17,7 @@ import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Chooses by what the map is coloured, and says which colour stands for how much. */
+/** The bar that selects the measure by which the slot map is coloured, with the legend of the colours. */
 final class HeatBar extends HBox {
     private final HeatViewModel viewModel;
     private final Messages messages;
@@ -87,7 +87,7 @@ final class HeatBar extends HBox {
         return step;
     }
 
-    /** Why there are no colours, or what they leave open. */
+    /** The note beside the legend: why there are no colours, the scan's progress, or the limits of the values. */
     private String remark(Optional<SlotHeat> heat) {
         Optional<HeatViewModel.Obstacle> obstacle = viewModel.obstacle();
         if (obstacle.isPresent()) {

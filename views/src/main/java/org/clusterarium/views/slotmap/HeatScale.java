@@ -8,15 +8,15 @@ import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.theme.Token;
 
 /**
- * Which figure gets which colour: level 0 for nothing, then {@link Token#HEAT_COLOURS} levels up to round bounds. In equal steps where slots are
- * alike, and in growing ones where few of them hold many times what the others do.
+ * Maps a slot's value to a heat colour: level 0 for nothing, then {@link Token#HEAT_COLOURS} levels with round upper bounds. Steps are linear if slots are similar,
+ * and grow if a few slots are far larger than the rest.
  *
- * @param bounds the largest figure of each level from 1 on, ascending
+ * @param bounds the largest value of each level from 1 on, ascending
  */
 record HeatScale(List<Long> bounds) {
     static final HeatScale EMPTY = new HeatScale(List.of());
 
-    /** From this ratio of the largest figure to the middle one on, equal steps would give all but a few slots one colour. */
+    /** Above this ratio of the largest value to the median, linear steps would give almost all slots the same colour. */
     private static final int UNLIKE = 8;
 
     private static final long LARGEST = 1L << 50;
@@ -74,7 +74,7 @@ record HeatScale(List<Long> bounds) {
         return List.copyOf(rounds);
     }
 
-    /** 0 for nothing, then 1 … {@link Token#HEAT_COLOURS}. */
+    /** The colour level of a value: 0 for nothing, then 1 … {@link Token#HEAT_COLOURS}. */
     int level(long figure) {
         if (figure <= 0) {
             return 0;

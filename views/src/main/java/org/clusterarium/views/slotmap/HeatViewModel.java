@@ -13,9 +13,9 @@ import org.clusterarium.model.watch.SlotGauge;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** By what the slot map is coloured. Looks at the deployment's gauge only while it is coloured by what slots hold, live and not paused. Needs no toolkit. */
+/** The model of the slot map's colouring. It polls the deployment's slot gauge only while a heat measure is selected, live and not paused. Needs no UI toolkit. */
 public final class HeatViewModel {
-    /** Time between two refreshes. Figures grow by a few slots at a time, and each refresh colours the whole map anew. */
+    /** Time between two refreshes. Readings arrive a few slots at a time, and each refresh recolours the whole map. */
     static final long REFRESH_MICROS = 300_000;
 
     private final MomentViewModel moment;
@@ -25,9 +25,9 @@ public final class HeatViewModel {
     private Optional<Deployment> lookedAt = Optional.empty();
     private long refreshedMicros;
 
-    /** Why the map is not coloured by what slots hold though it was asked for. */
+    /** Why the requested heat map cannot be shown. */
     enum Obstacle {
-        /** What slots held is not recorded: only the present can be measured. */
+        /** Slot readings are not recorded: only the present can be measured. */
         LIVE_ONLY,
         /** There is no node to ask, or there are no slots. */
         NOT_MEASURED
@@ -42,17 +42,17 @@ public final class HeatViewModel {
         });
     }
 
-    /** {@link Measure#SLOTS} colours by owner. */
+    /** The selected measure; {@link Measure#SLOTS} colours by owner. */
     public ObjectProperty<Measure> measure() {
         return measure;
     }
 
-    /** Whether the servers are left alone; what was measured stays. */
+    /** Whether measuring is paused. The servers are then not queried, and the last readings stay. */
     public BooleanProperty paused() {
         return paused;
     }
 
-    /** What slots hold; empty while the map is coloured by owner, and where nothing can be told. */
+    /** The heat map's data; empty while the map is coloured by owner, or if no readings are available. */
     ReadOnlyObjectProperty<Optional<SlotHeat>> heat() {
         return heat.getReadOnlyProperty();
     }
@@ -75,7 +75,7 @@ public final class HeatViewModel {
         return moment.deployment().get().flatMap(Deployment::slotGauge);
     }
 
-    /** What the slots hold, for a view that asks with every frame; empty while that is not wanted, or cannot be told. */
+    /** Refreshes the slot readings if due, and returns them. For views that call it every frame; empty if no heat map is selected or available. */
     public Optional<SlotReadings> look() {
         pulse();
         return heat.get().map(SlotHeat::readings);

@@ -6,7 +6,7 @@ import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** What slots hold, in words. */
+/** Formats slot readings (keys, bytes, traffic) as text. */
 final class HeatWords {
     private final Messages messages;
     private final Quantities quantities;
@@ -26,7 +26,7 @@ final class HeatWords {
         return measure == Measure.KEYS ? quantities.round(bound) : quantities.roundBytes(bound);
     }
 
-    /** With its unit, e.g. {@code 20 keys}, {@code 2.0 MiB}, {@code 12.3 KiB/s}. */
+    /** Formats an amount with its unit, e.g. {@code 20 keys}, {@code 2.0 MiB}, {@code 12.3 KiB/s}. */
     String amount(Measure measure, long amount) {
         String figure = measure == Measure.KEYS ? quantities.count(amount) : quantities.bytes(amount);
         return messages.get(key("heat.amount", measure), amount, figure);

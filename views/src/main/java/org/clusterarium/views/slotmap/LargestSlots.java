@@ -10,7 +10,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** The slots that hold most by the measure of the map, which would be single dots among thousands. Choosing one selects it. */
+/** A menu of the largest slots by the map's measure, which are hard to spot among thousands of cells. Choosing one selects it. */
 final class LargestSlots extends MenuButton {
     private static final int MAX = 12;
 
@@ -40,7 +40,7 @@ final class LargestSlots extends MenuButton {
                         .orElse(List.of())));
     }
 
-    /** What is done besides with the slot that the user has chosen, such as to show its keys. */
+    /** Sets an additional action for the slot that the user chooses, such as showing its keys. */
     void setOnOpen(IntConsumer open) {
         onOpen = open;
     }

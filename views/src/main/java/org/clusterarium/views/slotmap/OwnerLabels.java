@@ -14,17 +14,17 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** Names the owners of long runs on the map itself, where nothing else is marked; the legend names all. */
+/** Draws the owner's name on each long run of slots, in places without other marks. The legend lists all owners. */
 final class OwnerLabels {
-    /** The height of every word on the map, in pixels at 100 % zoom. */
+    /** The height of every label on the map, in pixels at 100 % zoom. */
     static final double HEIGHT = 18;
 
-    /** The least height of a band that has a name. */
+    /** The minimum height of a band that gets a label. */
     private static final double LOWEST = 11;
 
     private static final double MARGIN = 10;
     private static final double STEP = 3;
-    /** Places tried from the left to the right end of a run. */
+    /** The number of horizontal positions tried for a label. */
     private static final int ACROSS = 6;
 
     private final Brush brush;
@@ -57,7 +57,7 @@ final class OwnerLabels {
         }
     }
 
-    /** At the left in the middle of the run if possible, else as near to it as possible, else further right. */
+    /** The candidate positions of a label, best first: at the left and vertically centred in the run, then off-centre, then further right. */
     private List<Box> wanted(SlotGrid grid, double top, double bottom, double width) {
         double zoom = brush.zoom();
         double height = Math.min(HEIGHT * zoom, bottom - top);
@@ -84,7 +84,7 @@ final class OwnerLabels {
                 brush.palette().color(Token.SURFACE, 0.84));
     }
 
-    /** Slots, or what they hold once all of them were measured. */
+    /** A run's size as text: its number of slots, or its total by the heat measure once all slots are measured. */
     private String size(OwnershipMap.Run run, Optional<SlotHeat> heat) {
         return heat.filter(known -> !known.shares().isEmpty())
                 .map(SlotHeat::readings)

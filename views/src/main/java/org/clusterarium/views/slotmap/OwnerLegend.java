@@ -24,12 +24,15 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** Every master with its colour and number of slots, those without slots too: slots can be dropped on them. One line; what does not fit is counted. */
+/**
+ * The slot map's legend: one line with a chip for each master, with its colour and slot count. Masters without slots are included as drop targets. Chips that do not
+ * fit are shown as a count.
+ */
 final class OwnerLegend extends Pane {
     private static final PseudoClass DROP = PseudoClass.getPseudoClass("drop");
     private static final PseudoClass MOVING = PseudoClass.getPseudoClass("moving");
     private static final double GAP_EM = 0.5;
-    /** No chip is narrower. Only those are made that may fit: each takes milliseconds to make and to style, also if it is not seen. */
+    /** The minimum width of a chip. Only chips that may fit are created, because each takes milliseconds to create and style, even if hidden. */
     private static final double NARROWEST_EM = 5;
 
     private static final int FEWEST_CHIPS = 8;

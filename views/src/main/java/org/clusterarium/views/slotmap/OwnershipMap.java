@@ -126,7 +126,7 @@ public final class OwnershipMap {
                 : Optional.of(owners.get(ownerOf[slot]).id());
     }
 
-    /** The other end of an open slot, or the second owner of a claimed one. */
+    /** The other end of an open (migrating or importing) slot, or the second owner of a slot that two nodes claim. */
     public Optional<NodeId> peer(int slot) {
         return peerOf[slot] == NOBODY
                 ? Optional.empty()
@@ -143,7 +143,7 @@ public final class OwnershipMap {
         return peerOf[slot] == NOBODY ? NOBODY : owners.get(peerOf[slot]).shard();
     }
 
-    /** Slots that a living node serves, also open ones and those with two owners. */
+    /** The number of slots that a running node serves, including open slots and slots with two owners. */
     public int served() {
         return served;
     }

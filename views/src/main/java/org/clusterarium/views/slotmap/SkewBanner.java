@@ -13,7 +13,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Says which master holds far more than its share, and leads to the wizard that mends it. */
+/** A banner that names a master that holds far more than its share, with a button that opens the rebalance wizard. */
 final class SkewBanner extends HBox {
     private final Messages messages;
     private final Label text = new Label("", new FontIcon("mdi2s-scale-unbalanced"));
@@ -38,16 +38,16 @@ final class SkewBanner extends HBox {
         setMinWidth(0);
     }
 
-    /** @param why nothing can be done now; empty if it can */
+    /** @param why supplies the reason why rebalancing is not possible now; empty if it is */
     void setOnRebalance(Consumer<Measure> action, Supplier<Optional<String>> why) {
         onRebalance = action;
         obstacle = why;
     }
 
     /**
-     * Whether there is anything to say; called once per frame.
+     * Updates the banner, and returns whether there is a skew to show. Called once per frame.
      *
-     * @param names asked for only when another master is to be named
+     * @param names called only when the text must be rebuilt
      */
     boolean update(Optional<SlotHeat> heat, Supplier<NodeNames> names) {
         Optional<SlotHeat.Share> skew = heat.flatMap(SlotHeat::skew);

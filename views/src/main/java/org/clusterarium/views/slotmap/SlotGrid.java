@@ -3,10 +3,10 @@ package org.clusterarium.views.slotmap;
 import org.clusterarium.model.topology.HashSlot;
 
 /**
- * Where each slot is on a map of so many pixels: row by row, a power of two of slots in a row, so that rows begin at round numbers.
+ * The cell positions on a slot map of a given size. Slots run row by row; a row has a power of two of them, so that it begins at a round number.
  *
  * @param columns slots in a row
- * @param rows rows, so that rows × columns = 16384
+ * @param rows the number of rows, so that rows × columns = 16384
  */
 public record SlotGrid(int columns, int rows, double width, double height) {
     private static final int MIN_COLUMNS = 64;

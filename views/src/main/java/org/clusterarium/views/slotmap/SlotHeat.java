@@ -11,15 +11,15 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SlotReadings;
 
 /**
- * What slots hold, ready to be drawn.
+ * The data of the heat map: the slot readings, their colour scale, and each master's total.
  *
- * @param shares of masters with slots, the largest first; empty until all slots of all of them were measured
+ * @param shares the totals of the masters with slots, the largest first; empty until all their slots are measured
  */
 record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
-    /** A master with more than so many times the average holds far more than its share. */
+    /** A master with more than this multiple of the average counts as skewed. */
     static final double FAR_MORE = 1.5;
 
-    /** What a master holds by the measure. */
+    /** A master's total by the selected measure. */
     record Share(NodeId master, long amount) {}
 
     SlotHeat {
@@ -43,7 +43,7 @@ record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
         return new SlotHeat(readings, HeatScale.of(readings, figures), shares);
     }
 
-    /** The slots that hold most, the largest first; none that holds nothing. */
+    /** The largest slots in descending order, without empty ones. */
     List<Integer> largest(int count) {
         return IntStream.range(0, HashSlot.COUNT)
                 .filter(slot -> readings.value(slot) > 0)
@@ -64,7 +64,7 @@ record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
                 .filter(most -> shares.size() > 1 && most.amount() * shares.size() > FAR_MORE * total());
     }
 
-    /** How far the first walk over the slots has come, 0 … 1. */
+    /** The progress of the first scan of all slots, 0 … 1. */
     double progress() {
         return (double) readings.known() / HashSlot.COUNT;
     }

@@ -129,7 +129,7 @@ final class SlotMapCanvas {
         drawScale(graphics);
     }
 
-    /** Beside each row the colour of its first slot's owner, which the map itself does not tell then. */
+    /** Draws the colour of the first slot's owner beside each row, because a heat map does not show owners. */
     private void drawOwners(GraphicsContext graphics, OwnershipMap ownership) {
         double width = OWNER_WIDTH * brush.zoom();
         for (int row = 0; row < grid.rows(); row++) {

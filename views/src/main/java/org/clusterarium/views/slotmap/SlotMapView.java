@@ -45,12 +45,12 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** The map of all 16384 slots by owner or by what they hold; typing a key finds its slot and its node. */
+/** The map of all 16384 slots, coloured by owner or by a heat measure. Typing a key finds its slot and its node. */
 public final class SlotMapView extends StackPane implements FrameView {
-    /** Below this width the pill gives way; the headline says the same. */
+    /** Below this width the coverage pill is hidden; the headline shows the same information. */
     private static final double COVERAGE_FROM = 330;
 
-    /** Below this height the map needs the room; the picture remains to drop on. */
+    /** Below this height the legend is hidden to leave room for the map. Slots can still be dropped on the picture. */
     private static final double LEGEND_FROM = 104;
 
     private final SlotMapViewModel viewModel;
@@ -103,7 +103,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         getChildren().add(panel);
         Parts.style(this, SlotMapView.class, "SlotMap.css");
         setMinSize(200, 90);
-        // with more, the panel would be cut off at its lower edge where there is just room for the legend
+        // a larger minimum would cut off the panel's lower edge when there is just room for the legend
         canvas.setMinHeight(24);
         listen();
     }
@@ -114,13 +114,13 @@ public final class SlotMapView extends StackPane implements FrameView {
         legend.setDrag(drag);
     }
 
-    /** What is done with a slot that holds much, when the user has chosen it. */
+    /** Sets the action for a slot that the user chooses from the menu of the largest slots. */
     public void setOnLargest(IntConsumer open) {
         largest.setOnOpen(open);
     }
 
     /**
-     * Leads from a master that holds far more than its share to the wizard that makes masters alike.
+     * Sets the action of the skew banner's button, which opens the rebalance wizard.
      *
      * @param obstacle why it cannot be opened now; empty if it can
      */
@@ -138,22 +138,22 @@ public final class SlotMapView extends StackPane implements FrameView {
         return canvas.localToScreen(painter.centreOf(slot));
     }
 
-    /** Slots that are marked besides: those about to move, and those on their way. */
+    /** Sets the source of the slots to mark: those staged to move, and those moving now. */
     public void setMarks(Supplier<SlotMarks> marks) {
         painter.setMarks(marks);
     }
 
-    /** Slots on their way, told at the masters that they leave and reach; asked for with every frame. */
+    /** Sets the source of the running slot moves, which the legend shows at their source and target masters. It is called every frame. */
     public void setMoves(Supplier<List<SlotMove>> moves) {
         legend.setMoves(moves);
     }
 
-    /** What can be done with the selected slots, made anew each time it is asked for. */
+    /** Sets the context menu of the selected slots. It is rebuilt each time it opens. */
     public void setSlotMenu(Supplier<List<MenuItem>> menu) {
         slotMenu = menu;
     }
 
-    /** What can be done with a node of the legend, made anew each time it is asked for. */
+    /** Sets the context menu of a node in the legend. It is rebuilt each time it opens. */
     public void setNodeMenu(Function<NodeId, Optional<ContextMenu>> menu) {
         legend.setMenu(menu);
     }
@@ -177,7 +177,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         Parts.show(colours, high);
         Parts.show(skew, skew.update(viewModel.heat().heat().get(), this::names) && high);
         if (isNeedsLayout()) {
-            // a legend that has grown takes its room before the map is painted, or the map of this frame were cut off
+            // lay out a legend that has grown before painting the map, or this frame's map would be cut off
             applyCss();
             layout();
         }
@@ -186,7 +186,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         canvas.setVisible(ownership.isKnown());
         Parts.show(
                 coverage,
-                // what is as it should be is not said everywhere
+                // show the coverage only when it is incomplete
                 ownership.isKnown()
                         && ownership.served() < HashSlot.COUNT
                         && getWidth() >= COVERAGE_FROM * canvas.palette().zoom());
@@ -280,7 +280,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         event.consume();
     }
 
-    /** Says in words what the pointer, or else the selection, is on. */
+    /** Updates the text that describes the slot under the pointer, or else the selection. */
     private void read() {
         int hovered = viewModel.hovered().get();
         int slot = hovered == SelectionViewModel.NO_SLOT

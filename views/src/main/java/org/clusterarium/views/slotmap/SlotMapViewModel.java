@@ -41,7 +41,7 @@ public final class SlotMapViewModel {
         return selection;
     }
 
-    /** By what the map is coloured. */
+    /** The model of the map's colouring. */
     public HeatViewModel heat() {
         return heat;
     }
@@ -111,7 +111,7 @@ public final class SlotMapViewModel {
                 || !key.get().isEmpty();
     }
 
-    /** A range of slots begins at this one; it is selected once the other end is known, beside what is selected if it shall be added. */
+    /** Starts a range at this slot; {@link #extendRange} then selects it. With {@code adds}, the range is added to the current selection. */
     public void beginRange(int slot, boolean adds) {
         anchor = slot;
         besides = adds ? selection.slots().get() : SlotSet.EMPTY;

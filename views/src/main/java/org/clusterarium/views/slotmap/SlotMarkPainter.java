@@ -12,12 +12,12 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** Outlines slots: solid what is selected, dashed what is staged, solid in the accent colour what is on its way; each with a word. */
+/** Outlines and labels slots on the map: selected slots solid, staged ones dashed, and moving ones solid in the accent colour. */
 final class SlotMarkPainter {
-    /** Outlines of more ranges than this say nothing any more; they are only shaded. */
+    /** With more ranges than this, outlines become unreadable, so the ranges are only shaded. */
     private static final int MAX_OUTLINES = 300;
 
-    /** Ranges beside which a word may stand. */
+    /** How many ranges are considered when placing a label. */
     private static final int MAX_LABELLED = 20;
 
     private final Brush brush;
@@ -32,7 +32,7 @@ final class SlotMarkPainter {
         this.quantities = quantities;
     }
 
-    /** @param places that become taken, in pixels of the map */
+    /** @param places records the areas that the marks occupy, in pixels of the map */
     void draw(
             GraphicsContext graphics,
             SlotGrid grid,
@@ -134,7 +134,7 @@ final class SlotMarkPainter {
                 from - line, row * grid.cellHeight() - line, to - from + 2 * line, rows == 0 ? 0 : height + 2 * line);
     }
 
-    /** A word beside one of the ranges, the first if possible. */
+    /** Draws a label beside one of the ranges, the first if possible. */
     private void label(GraphicsContext graphics, SlotGrid grid, SlotSet slots, String key, WordPlaces places) {
         if (slots.isEmpty()) {
             return;
@@ -157,7 +157,7 @@ final class SlotMarkPainter {
         brush.tag(graphics, text, box, ink, brush.palette().color(Token.BACKGROUND, 0.88));
     }
 
-    /** After the end of a range, before its beginning, below and above it; all on the map. */
+    /** The candidate positions of a label: after, before, below and above a range, all clamped to the map. */
     private List<Box> beside(SlotGrid grid, SlotRange range, double width, double height) {
         double gap = 8 * brush.zoom();
         double from = grid.x(range.first());

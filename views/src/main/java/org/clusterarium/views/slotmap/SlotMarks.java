@@ -3,10 +3,10 @@ package org.clusterarium.views.slotmap;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Slots that are marked on the map besides their owners.
+ * The slots that are highlighted on the map.
  *
- * @param staged that a staged plan would move
- * @param moving that an operation is moving now
+ * @param staged the slots that the staged plan would move
+ * @param moving the slots that an operation is moving now
  */
 public record SlotMarks(SlotSet staged, SlotSet moving) {
     public static final SlotMarks NONE = new SlotMarks(SlotSet.EMPTY, SlotSet.EMPTY);

@@ -56,7 +56,7 @@ final class SlotPixels {
     }
 
     /**
-     * @param chosen a node whose slots stand out while all others step back
+     * @param chosen a node whose slots are highlighted; all others are dimmed
      * @param amounts what slots hold; empty to colour them by owner
      * @return width × height pixels as 0xAARRGGBB, row by row
      */
@@ -89,7 +89,7 @@ final class SlotPixels {
         return Math.clamp((int) ((y + 0.5) / grid.cellHeight()), 0, grid.rows() - 1);
     }
 
-    /** A gap tells owners apart where colours do not. A thin band has none: nothing would be left of it. */
+    /** Whether a pixel is in the gap between two owners' bands, which separates them where colours do not. A thin band gets no gap, or it would vanish. */
     private static boolean endsBand(OwnershipMap ownership, int slot, int above, int below) {
         int shard = ownership.shard(slot);
         return shard != ownership.shard(below)
@@ -107,7 +107,7 @@ final class SlotPixels {
         return ownsAny ? stepsBack : new boolean[HashSlot.COUNT];
     }
 
-    /** The colour of every slot as far as its state does not ask for another. */
+    /** The base colour of every slot, before the pattern of its state is applied. */
     private int[] colours(OwnershipMap ownership, boolean[] stepsBack, Optional<SlotHeat> amounts) {
         int[] colours = new int[HashSlot.COUNT];
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {

@@ -14,11 +14,11 @@ import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.DragViewModel;
 
 /**
- * The mouse on the map: pressing on a slot and dragging selects a range (with Shift one more), pressing on what is selected and dragging takes
- * it along, to be dropped on a node. A drag that leaves the map upwards, towards the picture, takes an even share of the master at which it began.
+ * Mouse gestures on the slot map. Dragging from a slot selects a range; with Shift it adds one. Dragging the selection carries it, to be dropped on a node. Dragging
+ * upwards out of the map, towards the picture, carries an even share of the slots of the master where the drag began.
  */
 final class SlotSelectionGesture {
-    /** A hand that selects the first row goes less far above the map; in pixels. */
+    /** How far above the map a selection turns into a drag, in pixels. A user who selects the first row overshoots by less. */
     private static final double ABOVE_MAP = 40;
 
     private final SlotMapViewModel viewModel;
@@ -61,7 +61,7 @@ final class SlotSelectionGesture {
                 MouseDragEvent.MOUSE_DRAG_EXITED, event -> drag.ifPresent(model -> model.over(Optional.empty())));
     }
 
-    /** A quick hand has left the map by the time that its move is recognised as a drag. */
+    /** Starts the drag. It is called by a filter on the scene, because a fast pointer has left the map before JavaFX detects the drag. */
     private void carry(Node canvas) {
         if (carried.isPresent() && drag.isPresent()) {
             canvas.startFullDrag();
@@ -103,7 +103,7 @@ final class SlotSelectionGesture {
         event.setDragDetect(!selects);
     }
 
-    /** The map is a target as well: its slots have owners. */
+    /** The drop target under the pointer: the slot's owner, unless that slot is part of the selection. */
     private Optional<NodeId> ownerAt(MouseEvent event) {
         int slot = slot(event);
         boolean onItself = viewModel.selection().slots().get().contains(Math.max(0, slot));

@@ -1,15 +1,15 @@
 package org.clusterarium.views.slotmap;
 
-/** What is special about a slot; each state has a pattern of its own on the map. */
+/** The state of a slot; each has its own pattern on the map. */
 public enum SlotState {
-    /** One owner that answers. */
+    /** It has one owner, which is reachable. */
     SERVED,
     /** It has no owner. */
     HOLE,
-    /** On its way from one node to another. */
+    /** It is migrating from one node to another. */
     OPEN,
     /** Claimed by two nodes. */
     CONFLICT,
-    /** Its owner is killed or agreed to be down. */
+    /** Its owner is killed, unreachable, flagged FAIL or PFAIL, or refuses commands because the cluster is down. */
     DOWN
 }

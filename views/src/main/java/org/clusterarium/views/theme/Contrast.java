@@ -4,17 +4,17 @@ import javafx.scene.paint.Color;
 
 /** Contrast ratio of two opaque colours, from 1 for the same to 21 for black on white (WCAG 2.2, "relative luminance" and "contrast ratio"). */
 public final class Contrast {
-    /** What text needs (success criterion 1.4.3). */
+    /** The minimum ratio for text (success criterion 1.4.3). */
     public static final double OF_TEXT = 4.5;
 
-    /** What large text and marks need. */
+    /** The minimum ratio for large text and graphical marks. */
     public static final double OF_MARKS = 3;
 
     private static final double AMBIENT = 0.05;
 
     private Contrast() {}
 
-    /** The order does not matter. */
+    /** The contrast ratio of two colours, in either order. */
     public static double of(Color one, Color other) {
         double a = luminance(one) + AMBIENT;
         double b = luminance(other) + AMBIENT;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import javafx.application.Application;
 import javafx.scene.Scene;
 
-/** The looks of the window: AtlantaFX Primer below, our tokens and base styles above. */
+/** The window's themes: AtlantaFX Primer as the base, with our colour tokens and base styles on top. */
 public enum Theme {
     DARK(new PrimerDark().getUserAgentStylesheet(), "tokens-dark.css"),
     LIGHT(new PrimerLight().getUserAgentStylesheet(), "tokens-light.css"),
@@ -51,15 +51,12 @@ public enum Theme {
         return of(isDark(), !hasHighContrast());
     }
 
-    /** Makes this look the toolkit's own. Call it before the first control is made, and JavaFX need not read a theme that nothing uses. */
+    /** Sets this theme as JavaFX's user agent style sheet. Call it before creating any control, so that JavaFX does not load its unused default theme. */
     public void install() {
         Application.setUserAgentStylesheet(userAgentStylesheet);
     }
 
-    /**
-     * Puts this look on a scene, in the place of the other one. Tooltips and menus take it over from the scene of their owner;
-     * dialogs have a scene of their own.
-     */
+    /** Applies this theme to a scene, replacing the previous one. Tooltips and menus inherit it from their owner's scene; dialogs have their own scene. */
     public void applyTo(Scene scene) {
         Typeface.load();
         for (Theme theme : values()) {

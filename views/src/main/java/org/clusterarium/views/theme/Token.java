@@ -66,7 +66,7 @@ public enum Token {
 
     private static final Token[] HEAT = {HEAT_0, HEAT_1, HEAT_2, HEAT_3, HEAT_4, HEAT_5, HEAT_6};
 
-    /** Number of colours for amounts above nothing. */
+    /** The number of heat colours for amounts above zero. */
     public static final int HEAT_COLOURS = HEAT.length - 1;
 
     /** Number of shard colours before the cycle begins again. */

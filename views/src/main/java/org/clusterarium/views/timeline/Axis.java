@@ -32,8 +32,8 @@ final class Axis {
     record Tick(long timeMicros, long offsetMicros) {}
 
     /**
-     * @param beginMicros before it there are none
-     * @param most how many there is room for
+     * @param beginMicros no tick is earlier than this time
+     * @param most the maximum number of ticks that fit
      */
     static List<Tick> ticks(TimeWindow window, long beginMicros, long referenceMicros, int most) {
         long step = STEPS[STEPS.length - 1];
@@ -50,7 +50,7 @@ final class Axis {
         return ticks;
     }
 
-    /** A moment of Unix time as clocks show it there, with as many decimals as it needs: {@code 14:05:09.25}. */
+    /** Formats a Unix time as the time of day in a zone, with as many decimals as it needs: {@code 14:05:09.25}. */
     static String clock(long timeMicros, ZoneId zone) {
         LocalTime time = LocalTime.ofInstant(
                 Instant.ofEpochSecond(

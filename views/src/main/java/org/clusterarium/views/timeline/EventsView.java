@@ -27,7 +27,7 @@ import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.timeline.EventsViewModel.Entry;
 import org.clusterarium.views.words.Messages;
 
-/** The page of events: a list to search, from which each moment can be shown. */
+/** The events page: a searchable list, from which the user can jump to each event's moment. */
 public final class EventsView extends StackPane {
     private final EventsViewModel viewModel;
     private final ListView<Entry> list = new ListView<>();
@@ -42,7 +42,7 @@ public final class EventsView extends StackPane {
         this.texts = texts;
         clock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", texts.locale())
                 .withZone(ZoneId.systemDefault());
-        // logs look alike
+        // share the style of the command log
         getStyleClass().add("command-log");
         getStylesheets()
                 .add(Objects.requireNonNull(CommandLogView.class.getResource("CommandLog.css"))
@@ -124,7 +124,7 @@ public final class EventsView extends StackPane {
         return clock.format(Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(entry.timeMicros())));
     }
 
-    /** Time and words. */
+    /** A row of the list: the event's time, colour and text. */
     private final class EntryCell extends ListCell<Entry> {
 
         private final Label time = new Label();

@@ -17,7 +17,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 public final class EventsViewModel {
     private static final int MAX = 5_000;
     private static final long PAUSE_MICROS = 500_000;
-    /** What servers tell can come that much later. */
+    /** Events from servers can arrive this late, so each refresh reads this period again. */
     private static final long LATE_MICROS = 3_000_000;
 
     /**
@@ -59,7 +59,7 @@ public final class EventsViewModel {
         }
     }
 
-    /** Looks again when it is time to; called while the events are shown. */
+    /** Refreshes the list every 500 ms; called while the events are shown. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
         if (restMicros <= 0) {

@@ -15,10 +15,7 @@ public record Lane(NodeId node, List<Segment> segments, List<Mark> marks) {
         marks = List.copyOf(marks);
     }
 
-    /**
-     * What is seen of it, as distances from the beginning of the window: equal in two windows that look the same, as those that follow the present do while
-     * nothing happens.
-     */
+    /** The lane clipped to a time window, with times relative to its start. Windows that look the same give equal lanes, as in an idle live view. */
     Lane seenIn(TimeWindow window) {
         long from = window.fromMicros();
         return new Lane(
@@ -33,6 +30,6 @@ public record Lane(NodeId node, List<Segment> segments, List<Mark> marks) {
                 marks.stream().map(mark -> mark.at(mark.timeMicros() - from)).toList());
     }
 
-    /** A while in one state. */
+    /** A period in one state. */
     public record Segment(long fromMicros, long toMicros, LaneState state) {}
 }

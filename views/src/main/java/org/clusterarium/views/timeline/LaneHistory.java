@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.trace.Timeline;
 
-/** What every node was, over the whole of a timeline. Reads each snapshot once and remembers changes only. */
+/** The state changes of every node over a whole timeline. Reads each snapshot once and stores only the changes. */
 final class LaneHistory {
     private final Timeline timeline;
     private final LongFunction<ShardNumbering> shards;
@@ -40,7 +40,7 @@ final class LaneHistory {
         return changes;
     }
 
-    /** Where nodes were that are no members any more. */
+    /** The last addresses of the nodes that are no longer members. */
     Map<NodeId, NodeAddress> removed() {
         return removed;
     }

@@ -9,7 +9,7 @@ import org.clusterarium.views.control.Brush.Lettering;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 
-/** Draws one lane: bars for what the node was, marks and words for what happened. */
+/** Draws one lane: bars for the node's states, and labelled marks for its events. */
 final class LanePainter {
     private static final double REPLICA_OPACITY = 0.38;
     private static final double MARK_RADIUS = 4.6;
@@ -91,7 +91,7 @@ final class LanePainter {
     /** The room beside a mark at x: from the end of the mark before it to the beginning of what is after it, in pixels. */
     private record Gap(double before, double x, double after) {}
 
-    /** Words do not run beyond what is known: there is the line of the present. */
+    /** The x at which labels must end: the end of the lane's data, where the line of the present is. */
     private static double end(Lane lane, TimeWindow window, Place place) {
         return lane.segments().isEmpty()
                 ? place.width()
@@ -108,7 +108,7 @@ final class LanePainter {
                 || marks.get(index - 1).timeMicros() != marks.get(index).timeMicros();
     }
 
-    /** The label of a mark. The first of several equal marks at the same time speaks for all. */
+    /** The label of a mark. Several marks of the same kind and time share one label with a count. */
     private String words(List<Mark> marks, int index) {
         Mark mark = marks.get(index);
         long all = marks.stream()
@@ -117,7 +117,7 @@ final class LanePainter {
         return words.brief(mark) + (all > 1 ? " +" + (all - 1) : "");
     }
 
-    /** Writes the words of a mark after it, or before it, where they fit; returns where the room for earlier ones ends. */
+    /** Draws a mark's label after or before it, if it fits. Returns the x at which the labels of earlier marks must end. */
     private double label(GraphicsContext graphics, String text, Place place, Gap gap) {
         double zoom = brush.zoom();
         double width = brush.width(text, Lettering.TINY_BOLD) + 8 * zoom;

@@ -7,9 +7,9 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node was for a while.
+ * A node's state during one segment of its lane.
  *
- * @param shard number from 0, or -1
+ * @param shard the shard number from 0, or -1
  */
 public record LaneState(Phase phase, int shard) {
     /** From the healthiest to the worst. */
@@ -21,7 +21,7 @@ public record LaneState(Phase phase, int shard) {
         FAILED,
         KILLED,
         UNKNOWN,
-        /** No member any more. */
+        /** No longer a member. */
         REMOVED
     }
 

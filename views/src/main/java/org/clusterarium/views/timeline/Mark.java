@@ -10,7 +10,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * An event on the lane of the node that did or suffered it.
+ * An event, shown on the lane of the node that caused or experienced it.
  *
  * @param other the node it was about, empty if it is about the lane's own node
  * @param detail a number that belongs to it: epoch, votes, microseconds; 0 for none
@@ -80,7 +80,7 @@ public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId>
         };
     }
 
-    /** FAIL is marked where it was agreed, not where it was only told. */
+    /** FAIL is marked on the node that counted the failure reports, not on nodes that only received a FAIL message. */
     private static Optional<Mark> failed(TraceEvent.Failed event) {
         if (event.failed() && event.reports() == 0) {
             return Optional.empty();

@@ -17,7 +17,7 @@ public enum MarkKind {
     REPLICA(Token.INFO, Shape.DOT),
     SYNCHRONISED(Token.INFO, Shape.RING);
 
-    /** Outlines, so that no kind is told by colour alone. */
+    /** The shapes of marks, so that kinds are not distinguished by colour alone. */
     enum Shape {
         DOT,
         RING,

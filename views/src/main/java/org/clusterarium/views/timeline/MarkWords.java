@@ -8,7 +8,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** The words beside an event on a lane. */
+/** Formats the label of an event on a lane. */
 public final class MarkWords {
     private final Messages messages;
     private NodeNames names = NodeNames.of(DeploymentSnapshot.EMPTY);
@@ -32,7 +32,7 @@ public final class MarkWords {
         return names;
     }
 
-    /** The node that did or suffered it, and what. */
+    /** The full text of a mark: the name of the lane's node, followed by the event. */
     public String whole(Mark mark) {
         return names.of(mark.lane()) + ": " + brief(mark);
     }
@@ -40,7 +40,7 @@ public final class MarkWords {
     /** A few words, e.g. {@code PFAIL 02:6381}. */
     String brief(Mark mark) {
         String other = mark.other().map(names::of).orElse("");
-        // where Sentinels promote, the servers know no epochs
+        // after a promotion by Sentinels there is no epoch to show
         boolean isShort = mark.kind() == MarkKind.CLEARED && other.isEmpty()
                 || mark.kind() == MarkKind.PROMOTED && mark.detail() == 0;
         String own = isShort ? ".own" : "";

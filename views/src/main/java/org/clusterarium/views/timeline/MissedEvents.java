@@ -12,13 +12,13 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** What broke while the window was not in use. Needs no toolkit. */
+/** Collects the serious events (silence, kill, FAIL, promotion) that occur while the user is away from the window. Needs no UI toolkit. */
 public final class MissedEvents {
     private static final Set<MarkKind> SERIOUS =
             EnumSet.of(MarkKind.SILENT, MarkKind.KILLED, MarkKind.FAIL, MarkKind.PROMOTED);
     private static final long PAUSE_MICROS = 1_000_000;
 
-    /** Several nodes may tell of the same. */
+    /** Identifies an event, so that it counts once even if several nodes report it. */
     private record Subject(MarkKind kind, NodeId node) {}
 
     private final MomentViewModel moment;
@@ -31,19 +31,19 @@ public final class MissedEvents {
         this.moment = moment;
     }
 
-    /** How much broke since the window was left; 0 while it is in use. */
+    /** The number of serious events since the user left the window; 0 while it is in use. */
     public ReadOnlyIntegerProperty count() {
         return count.getReadOnlyProperty();
     }
 
-    /** The user has left the window. */
+    /** Starts collecting, because the user has left the window. */
     public void leave() {
         seenMicros = moment.deployment().get().stream()
                 .mapToLong(shown -> shown.nowMicros())
                 .findFirst();
     }
 
-    /** The user is back; answers what they missed, in its order. */
+    /** Stops collecting, because the user is back. Returns the missed events in order. */
     public List<Mark> comeBack() {
         look();
         List<Mark> all = List.copyOf(missed.values());
@@ -53,7 +53,7 @@ public final class MissedEvents {
         return all;
     }
 
-    /** Called again and again, with the wall time since the last call. */
+    /** Collects new events once a second. Called every frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         restMicros -= elapsedWallMicros;
         if (restMicros <= 0) {

@@ -7,7 +7,7 @@ import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.timeline.Phase.Kind;
 
-/** Lays the times in which clients were not served over the phases of a failover, so that the bar never looks calm while the picture shows an outage. */
+/** Overlays the periods in which clients were not served on a failover's phases, so that the bar never looks healthy while the picture shows an outage. */
 final class Outages {
     /** Polls see the end of an outage a little later than the promotion that ends it. */
     private static final long POLL_LAG_MICROS = 1_000_000;
@@ -79,7 +79,7 @@ final class Outages {
                 all.add(phase);
                 continue;
             }
-            // the step that began a phase stays in sight
+            // keep the start of a phase visible, even if the outage covers all of it
             if (isFirst || phase.fromMicros() < from || phase.kind() == Kind.PROMOTED) {
                 all.add(new Phase(phase.kind(), phase.fromMicros(), from));
             }
@@ -96,7 +96,7 @@ final class Outages {
         return phase.compareTo(Kind.SUSPECTED) >= 0 && phase.compareTo(Kind.PROMOTED) < 0;
     }
 
-    /** An election stays in sight. The phases before a promotion say themselves why slots are not served. */
+    /** Whether an outage is drawn over a phase. A normal election stays visible, as do the phases that already explain why slots are not served. */
     private static boolean hides(Kind outage, Kind phase, long micros) {
         if (outage == Kind.UNSERVED) {
             return phase == Kind.SERVED

@@ -14,13 +14,13 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.theme.Token;
 
 /**
- * A named stretch of an incident.
+ * A named period of an incident.
  *
  * @param fromMicros its start, on the clock of the deployment
  * @param toMicros its end, not before its start
  */
 public record Phase(Kind kind, long fromMicros, long toMicros) {
-    /** From {@link #OFF} to {@link #PROMOTED}, in the order of a failover. */
+    /** The kinds of phases. Those from {@link #OFF} to {@link #PROMOTED} are declared in the order of a failover. */
     public enum Kind {
         CALM(Token.LINE_STRONG),
         HEALTHY(Token.LINE_STRONG),
@@ -59,13 +59,13 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return toMicros - fromMicros;
     }
 
-    /** All of a timeline up to a moment: what was before its latest incident, and the phases of that incident. Never empty. */
+    /** The phases of a timeline up to a moment: the time before its latest incident, then the phases of that incident. Never empty. */
     public static List<Phase> of(Timeline timeline, long endMicros) {
         long begin = Math.min(timeline.startMicros(), endMicros);
         Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
         if (story.isEmpty()) {
             DeploymentSnapshot last = timeline.snapshotAt(endMicros);
-            // slots may have been missing from the first look on
+            // slots may have been missing since the first poll
             boolean lacksSlots = last.topology().has(Capability.SLOTS)
                     && !last.topology().assignedSlots().isEmpty()
                     && last.health().coveredSlots().size() < HashSlot.COUNT;
@@ -83,12 +83,12 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 story.get().steps());
     }
 
-    /** Divides a stretch at the steps that begin a phase. */
+    /** Splits a period at the story steps that begin a phase. */
     static List<Phase> of(Phase whole, List<StoryStep> steps) {
         List<Phase> phases = new ArrayList<>(List.of(whole));
         for (StoryStep step : steps) {
             if (isLoss(step) && phases.stream().anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0)) {
-                // without injected faults, troubles that follow each other closely are one story
+                // without injected faults, failures in quick succession form one story; show only the latest
                 phases.clear();
                 phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
             }
@@ -114,7 +114,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         .isPresent();
     }
 
-    /** Many nodes take the same steps, each at its own time. The first one begins the phase. */
+    /** Whether a step begins a new phase. Many nodes take the same steps at different times, and only the first one counts. */
     private static boolean isNews(Kind kind, List<Phase> phases) {
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isOfFailover();

@@ -20,7 +20,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** Draws the latest incident as a bar of named phases, with a mark at the moment shown. A click or a drag goes to another moment. */
 final class PhaseBar {
-    /** To find the incident, all events are read. */
+    /** The phases are recomputed only this often, because finding the incident reads all events. */
     private static final long READ_EVERY_MICROS = 100_000;
 
     private static final int MANY_NODES = 100;
@@ -41,7 +41,7 @@ final class PhaseBar {
         this.messages = messages;
         quantities = new Quantities(messages.locale());
         canvas.setId("timeline-phases");
-        // the keys of the window move through time
+        // not focusable: the window's own shortcuts move through time
         canvas.setFocusTraversable(false);
         canvas.setOnMousePressed(event -> viewModel.seek(scale.time(event.getX())));
         canvas.setOnMouseDragged(canvas.getOnMousePressed());
@@ -51,7 +51,7 @@ final class PhaseBar {
         return canvas;
     }
 
-    /** When the incident began, by the clock of its story; empty without one. */
+    /** The start time of the incident's whole story; empty without an incident. */
     OptionalLong startMicros() {
         return start;
     }
@@ -82,7 +82,7 @@ final class PhaseBar {
     private void readPhases(MomentViewModel moment) {
         long end = Math.max(
                 moment.timeMicros().get(),
-                // the present that waits for an election must not give away its result
+                // a live view that is slowed for an election must not reveal the result early
                 moment.deployment()
                         .get()
                         .filter(any -> !moment.live().get())
@@ -101,7 +101,7 @@ final class PhaseBar {
         }
     }
 
-    /** A lab that is slowed shows a whole election between two readings. */
+    /** Whether events have occurred since the last reading. Otherwise a slowed lab could show a whole election between two readings. */
     private boolean hasNews(MomentViewModel moment, long endMicros) {
         long known = phases.getLast().toMicros();
         return known < endMicros
@@ -110,7 +110,7 @@ final class PhaseBar {
                         .isPresent();
     }
 
-    /** In slow motion and single steps a millisecond can matter. The story of many nodes takes longer than a frame. */
+    /** The interval between readings. It is shorter in slow motion, where a millisecond matters, and longer with many nodes, where a reading exceeds a frame. */
     private static double readEveryMicros(MomentViewModel moment) {
         double speed =
                 moment.playing().get() ? Math.min(MAX_SPEED, moment.speed().get()) : 0;
@@ -122,7 +122,7 @@ final class PhaseBar {
         return messages.get("phase." + phase.kind().name());
     }
 
-    /** The bar is not to scale, so a phase that is over tells how long it took, where there is room. */
+    /** A phase's label. The bar is not to scale, so a finished phase also shows its duration if there is room. */
     private String label(int index) {
         Phase phase = phases.get(index);
         Brush brush = canvas.brush();

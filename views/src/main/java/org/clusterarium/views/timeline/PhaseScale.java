@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Where phases stand on a bar. Each has room for its name, because an election takes milliseconds. They share the rest by their durations, but long ones count
- * as short: so an incident stays readable, however long ago it was.
+ * The positions of phases on the bar. Each gets room for its name, because an election takes only milliseconds. The remaining width is shared by duration, with a
+ * cap on long phases, so that an old incident stays readable.
  *
  * @param edges pixels from the left; one more than there are phases
  */
@@ -35,7 +35,7 @@ public record PhaseScale(List<Phase> phases, List<Double> edges) {
         return edges.get(index + 1) - edges.get(index);
     }
 
-    /** The place of a moment; moments outside the phases are at the ends. */
+    /** The x position of a time; times outside the phases are clamped to the ends. */
     public double x(long micros) {
         for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
@@ -46,7 +46,7 @@ public record PhaseScale(List<Phase> phases, List<Double> edges) {
         return edges.getLast();
     }
 
-    /** The moment at a place; places outside the bar are at its ends. */
+    /** The time at an x position; positions outside the bar are clamped to its ends. */
     public long time(double x) {
         for (int i = 0; i < phases.size(); i++) {
             if (x < edges.get(i + 1)) {

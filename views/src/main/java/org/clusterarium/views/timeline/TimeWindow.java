@@ -19,7 +19,7 @@ public record TimeWindow(long fromMicros, long spanMicros) {
         spanMicros = Math.clamp(spanMicros, MIN_SPAN_MICROS, MAX_SPAN_MICROS);
     }
 
-    /** Everything that a timeline holds, as far as a window can be that long, with a margin at both ends. */
+    /** A window over the whole timeline with a margin at both ends, limited to {@link #MAX_SPAN_MICROS}. */
     static TimeWindow around(Timeline past) {
         long length = past.endMicros() - past.startMicros();
         long margin = Math.round(length * MARGIN);
@@ -54,7 +54,7 @@ public record TimeWindow(long fromMicros, long spanMicros) {
         return micros > toMicros() - margin ? new TimeWindow(micros + margin - spanMicros, spanMicros) : this;
     }
 
-    /** Longer (factor above 1) or shorter, with a time staying where it is. */
+    /** Returns a longer (factor above 1) or shorter window, in which the given time keeps its position. */
     TimeWindow zoomed(double factor, long aroundMicros) {
         long span = Math.clamp(Math.round(spanMicros * factor), MIN_SPAN_MICROS, MAX_SPAN_MICROS);
         double part = (aroundMicros - fromMicros) / (double) spanMicros;

@@ -39,7 +39,7 @@ public final class TimelineBar extends HBox {
     private final ChoiceBox<Double> speed = new ChoiceBox<>();
     private final Button step;
 
-    /** @param clock tells which moment is shown */
+    /** @param clock the control that shows the displayed time */
     public TimelineBar(TimelineViewModel viewModel, Node clock, Locale language) {
         this.viewModel = viewModel;
         messages = Messages.of(TimelineView.class, "Timeline", language);
@@ -101,7 +101,7 @@ public final class TimelineBar extends HBox {
         speed.setTooltip(new Tooltip(messages.get(isSimulation ? "speed.simulation.tooltip" : "speed.tooltip")));
     }
 
-    /** The time since the start of the incident. In the present it ends after a while, so that an idle window draws nothing. */
+    /** The time since the start of the incident, as text. In a live view it disappears after a minute, so that an idle window draws nothing. */
     private String since(MomentViewModel moment) {
         long micros = moment.timeMicros().get() - phases.startMicros().orElse(Long.MAX_VALUE);
         if (micros < 0 || micros > MAX_SINCE_MICROS && moment.live().get()) {

@@ -26,14 +26,14 @@ final class TimelineCanvas {
     private static final double RIGHT_MARGIN = 12;
     private static final double TOP = 10;
     private static final double AXIS_HEIGHT = 18;
-    /** Half of the width of what the scrubber is held by. */
+    /** Half the width of the scrubber's handle. */
     private static final double HANDLE = 6;
 
     private static final double MAX_PITCH = 26;
     private static final double TICK_ROOM = 74;
-    /** Lanes closer to each other have no names. */
+    /** Lanes that are closer together than this show no names. */
     private static final double MIN_NAMED = 9.5;
-    /** From here on names have their usual size. */
+    /** From this lane spacing on, names have their normal font size. */
     private static final double ROOMY = 13;
 
     private final CanvasStack canvas;
@@ -53,9 +53,9 @@ final class TimelineCanvas {
     private double namesWidth = MIN_NAMES_WIDTH;
 
     /**
-     * What the canvas shows; equal means that nothing needs to be drawn again.
+     * The state that the canvas shows; if it is equal, nothing needs to be redrawn.
      *
-     * @param notes by their distances from the beginning of the window, as all times of the lanes
+     * @param notes keyed by their offset from the start of the window, like all times of the lanes
      */
     private record Drawn(
             List<Lane> lanes,
@@ -81,7 +81,7 @@ final class TimelineCanvas {
         return words;
     }
 
-    /** A whole number, so that {@link #clip} is one of whole pixels: any other is painted through a mask, shape by shape. */
+    /** The x at which the axis starts. It is a whole number, because a {@link #clip} on fractional pixels makes JavaFX paint each shape through a mask. */
     double axisLeft() {
         return Math.ceil(namesWidth * brush.zoom());
     }
@@ -226,7 +226,7 @@ final class TimelineCanvas {
         }
     }
 
-    /** They are all that moves while nothing happens. */
+    /** Draws the ticks as sprites, because they are the only thing that moves while nothing happens. */
     private void drawTicks(long beginMicros, Optional<TraceEvent> fault, int colours) {
         record Appearance(String label, boolean isOrigin, long height, int colours) {}
         double zoom = brush.zoom();

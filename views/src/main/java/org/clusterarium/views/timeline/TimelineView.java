@@ -43,7 +43,7 @@ public final class TimelineView extends VBox implements FrameView {
     private boolean panning;
     private double pannedFrom;
 
-    /** @param clock tells which moment is shown */
+    /** @param clock the control that shows the displayed time */
     public TimelineView(TimelineViewModel viewModel, Node clock, Locale locale) {
         this.viewModel = viewModel;
         messages = Messages.of(TimelineView.class, "Timeline", locale);
@@ -81,7 +81,7 @@ public final class TimelineView extends VBox implements FrameView {
         tools.getChildren().add(tool);
     }
 
-    /** What can be exported; without anything the button is not shown. */
+    /** Sets the items of the export menu; without any, its button is hidden. */
     public void setExports(List<MenuItem> offered) {
         exports.getItems().setAll(offered);
         Parts.show(export, !offered.isEmpty());

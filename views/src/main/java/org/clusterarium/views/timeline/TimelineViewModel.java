@@ -19,21 +19,21 @@ import org.clusterarium.views.chaos.ExplainedSteps;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 
-/** The recorded past as lanes, the stretch of it that is shown, and the moves through it. Needs no toolkit. */
+/** The timeline's model: the recorded past as lanes, the visible time window, and seeking, zooming and playback speed. Needs no UI toolkit. */
 public final class TimelineViewModel {
     /** Speeds of replay that are offered. */
     public static final List<Double> SPEEDS = List.of(0.1, 0.25, 0.5, 1.0, 2.0);
 
-    /** Stands for <i>Explain steps</i> among the speeds: time rests at each step. */
+    /** The pseudo-speed for <i>Explain steps</i>, in which time pauses at each step. */
     public static final double EXPLAIN = 0;
 
-    /** Speeds of simulations: their present can be as slow and as fast as their past. */
+    /** The speeds offered for simulations; they apply to live time as well as to replay. */
     private static final List<Double> SIMULATION_SPEEDS =
             List.of(0.01, 0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 60.0, SimulationClock.AS_FAST_AS_POSSIBLE);
 
     private static final long FIRST_SPAN_MICROS = 30_000_000;
     private static final long STEP_MICROS = 100_000;
-    /** The present moves on by about this part of the window. */
+    /** While live, the window advances in steps of about its length divided by this number. */
     private static final int STEPS_PER_SPAN = 300;
 
     private final MomentViewModel moment;
@@ -75,7 +75,7 @@ public final class TimelineViewModel {
         return selection;
     }
 
-    /** What is shown now: follows the present while live, stays while the moment is inside it otherwise. Moves in steps of a tenth of a second. */
+    /** The visible time window. It follows the present while live, in steps of a tenth of a second; otherwise it moves only to keep the moment inside. */
     public TimeWindow window() {
         long now = moment.timeMicros().get();
         if (!moved) {
@@ -91,7 +91,7 @@ public final class TimelineViewModel {
         return moment.live().get() ? Math.floorDiv(now, step) * step : now;
     }
 
-    /** The lanes in the window; the same list until something changed, which is looked for ten times per second. */
+    /** The lanes in the window. Returns the same list until something changes, which is checked ten times per second. */
     public List<Lane> lanes() {
         TimeWindow shown = window();
         history.ifPresent(past -> {
@@ -112,7 +112,7 @@ public final class TimelineViewModel {
         return lanes;
     }
 
-    /** Where nodes were that are no members any more. */
+    /** The last addresses of the nodes that are no longer members. */
     Map<NodeId, NodeAddress> removed() {
         return history.map(LaneHistory::removed).orElse(Map.of());
     }
@@ -128,7 +128,7 @@ public final class TimelineViewModel {
                         .findFirst());
     }
 
-    /** Before it there is no time: a simulation has a beginning. */
+    /** The earliest time on the axis: the start of a simulation, or {@code Long.MIN_VALUE} for other deployments. */
     long beginMicros() {
         return moment.clock()
                 .flatMap(clock -> moment.timeline())
@@ -141,20 +141,20 @@ public final class TimelineViewModel {
                 && injected.fault().heals().isPresent();
     }
 
-    /** Shows a moment of the past and rests there, e.g. while the scrubber is dragged. */
+    /** Jumps to a past moment and pauses there, e.g. while the scrubber is dragged. */
     public void seek(long micros) {
         moved = moved && micros >= window.fromMicros() && micros <= window.toMicros();
         moment.seek(micros);
     }
 
-    /** Rests at a moment, with some time before it and more after it. */
+    /** Pauses at a moment, and shows a window of this length with a quarter of it before the moment. */
     public void showAround(long micros, long spanMicros) {
         moment.seek(micros);
         moved = false;
         window = new TimeWindow(moment.timeMicros().get() - spanMicros / 4, spanMicros);
     }
 
-    /** Who is asked for an event before (-1) or after (1) all that the timeline has. */
+    /** Sets the handler for stepping to an event before (-1) or after (1) the range that the timeline holds. */
     public void setBeyond(IntConsumer action) {
         beyond = action;
     }
@@ -185,7 +185,7 @@ public final class TimelineViewModel {
                 });
     }
 
-    /** Where moments are told that stand on the axis with a word each, by their times; asked for with every frame. */
+    /** Sets the source of the notes on the axis, keyed by their time. It is called every frame. */
     public void setNotes(Supplier<Map<Long, String>> source) {
         notes = source;
     }
@@ -209,10 +209,7 @@ public final class TimelineViewModel {
         return Mark.of(timeline.events(fromMicros, toMicros));
     }
 
-    /**
-     * Replays at a speed; a live view goes on from the present moment in slow motion. Faster than the present is not possible, but for a simulation, whose
-     * present takes the speed itself.
-     */
+    /** Sets the playback speed. A live view switches to slow-motion replay below 1, and cannot run faster than 1. A simulation itself runs at the speed. */
     public void setSpeed(double speed) {
         if (speed == EXPLAIN) {
             moment.explain(new ExplainedSteps()::since);
@@ -251,7 +248,7 @@ public final class TimelineViewModel {
 
         private TimelineLanes() {}
 
-        /** @param end up to which everything is as it was seen last */
+        /** @param end the time up to which each lane's last known state is extended */
         static List<Lane> of(LaneHistory history, TimeWindow window, long end) {
             Map<NodeId, List<Mark>> marks = Mark.of(history.timeline()
                             .events(

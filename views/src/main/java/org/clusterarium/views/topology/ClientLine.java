@@ -12,7 +12,7 @@ import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
 /**
- * What has become of the writes of a lab's client. Needs no toolkit.
+ * The status line of a lab's client: its acknowledged, refused and lost writes. Needs no UI toolkit.
  *
  * @param wordings from the longest to the shortest
  * @param hasLost whether acknowledged writes are known to be gone
@@ -20,10 +20,10 @@ import org.clusterarium.views.words.Quantities;
 public record ClientLine(List<String> wordings, boolean hasLost) {
 
     /**
-     * Empty where no client writes.
+     * Builds the line for a snapshot; empty if no client writes.
      *
-     * @param isCut whether the network is cut: a master may then acknowledge writes that it will lose, so an earlier count says nothing
-     * @param lostBefore by the last count before this snapshot; those writes stay lost
+     * @param isCut whether the network is cut: a master may then acknowledge writes that it will lose, so an earlier count is not valid
+     * @param lostBefore the lost writes of the last count before this snapshot; those writes stay lost
      */
     public static Optional<ClientLine> of(DeploymentSnapshot snapshot, boolean isCut, long lostBefore, Messages texts) {
         ProbeReport probe = snapshot.probe();
@@ -57,7 +57,7 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
                 hasLost));
     }
 
-    /** Outside a cluster no ribbon shows where the writes go. */
+    /** Names the server that receives the writes, if there are no slots and thus no ribbon to show it; otherwise "". */
     private static String target(DeploymentSnapshot snapshot, Messages texts) {
         List<ProbeReport.Target> targets = snapshot.probe().targets();
         return snapshot.topology().nodes().stream()

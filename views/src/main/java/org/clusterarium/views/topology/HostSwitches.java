@@ -25,7 +25,7 @@ final class HostSwitches extends Group {
     private final Messages messages;
     private final FaultWords faults;
     private final BiConsumer<Switch, Button> onPress;
-    /** A button stays while its host does, so that it keeps the focus when Kill becomes Boot. */
+    /** The buttons by position and host. A button is reused while its host exists, so that it keeps the focus when Kill becomes Boot. */
     private final Map<List<Object>, Button> buttons = new HashMap<>();
 
     private List<Object> shown = List.of();

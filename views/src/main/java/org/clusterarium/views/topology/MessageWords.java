@@ -13,7 +13,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** What the timeline knows of a message that the user clicks. Needs no toolkit. */
+/** Describes a message that the user clicks, from the timeline's data. Needs no UI toolkit. */
 final class MessageWords {
     private static final int MAX_LISTED = 5;
 
@@ -26,7 +26,7 @@ final class MessageWords {
         quantities = new Quantities(texts.locale());
     }
 
-    /** A few lines. Messages of Sentinels are concluded from their events, so only their kind is known. */
+    /** Describes a message in a few lines. Sentinel messages are inferred from events, so only their kind is known. */
     String tell(Particle message, Timeline timeline) {
         NodeNames names = NodeNames.of(timeline.snapshotAt(message.sentMicros()));
         return timeline.traffic(message.sentMicros(), message.sentMicros() + 1).stream()

@@ -11,15 +11,15 @@ import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.SlotBar;
 
 /**
- * What a hand does in the picture. A drag along the bar selects slots. A drag from the bar, a ribbon or a master picks up slots, and one from a replica
- * picks up that replica. Points are in the pixels of the scene. Needs no toolkit.
+ * The mouse gestures in the picture. A drag along the bar selects slots. A drag from the bar, a ribbon or a master picks up slots, and one from a replica picks up
+ * that replica. Points are in the pixels of the scene. Needs no UI toolkit.
  */
 final class PictureGestures {
-    /** A hand that moves less has clicked. */
+    /** A shorter movement counts as a click. */
     private static final double MIN_DRAG = 6;
 
     private static final double HANDLE_REACH = 6;
-    /** A hand that aims at a master leaves the bar more steeply than this. */
+    /** The steepest drag that counts as selecting along the bar. A drag towards a master is steeper. */
     private static final double MAX_SLOPE_ALONG = 1.0 / 6;
 
     private static final double MIN_ALONG = 14;
@@ -63,7 +63,7 @@ final class PictureGestures {
         }
     }
 
-    /** The other end of its range stays. */
+    /** If the press is on an end of a selected range, starts to resize that range. Its other end stays fixed. */
     private void takeHandle(SlotBar bar, double x) {
         for (SlotRange range : selection.slots().get().ranges()) {
             double left = bar.x(range.first());
@@ -96,7 +96,7 @@ final class PictureGestures {
         }
     }
 
-    /** On its way to a master, the hand crosses more of the bar. It carries the range as it was when it turned away. */
+    /** Extends the selection. A pointer on its way to a master crosses more of the bar, so the drag carries the range as it was when the pointer turned away. */
     private void select(int slot, double x, double y, boolean hasLeft) {
         SlotSet slots = besides.plus(SlotSet.of(new SlotRange(Math.min(anchor, slot), Math.max(anchor, slot))));
         if (!hasLeft && isAlong(x, y)) {

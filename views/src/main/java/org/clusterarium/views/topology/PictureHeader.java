@@ -16,7 +16,7 @@ import org.clusterarium.views.scene.Layout;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.words.Messages;
 
-/** The row above the picture: what has become of the client's writes, or else how to use the slot bar; and the buttons that change the view. */
+/** The row above the picture. It shows the client's write counts, or else a hint about the slot bar, and the buttons that change the view. */
 final class PictureHeader extends HBox {
     private final TopologyViewModel viewModel;
     private final Messages messages;

@@ -30,7 +30,7 @@ import org.clusterarium.views.words.Messages;
 /** The pointer and the keys on the canvas of the picture: tooltips, selection, zoom and menus. */
 final class PicturePointer {
     private static final double WHEEL_ZOOM = 1.008;
-    /** Messages are small, and they move; in the pixels of the scene. */
+    /** Extra hit area around messages, which are small and moving; in the pixels of the scene. */
     private static final double MESSAGE_REACH = 6;
 
     private final TopologyViewModel viewModel;

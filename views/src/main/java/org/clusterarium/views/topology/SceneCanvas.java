@@ -12,9 +12,9 @@ import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Sprite;
 import org.jspecify.annotations.Nullable;
 
-/** Shows scenes. A canvas is always painted as a whole, so each layer is painted only when its figures have changed, and all else is a sprite. */
+/** Paints scenes on a canvas stack. A canvas is always painted as a whole, so a layer is repainted only when its figures change; all else is a sprite. */
 final class SceneCanvas {
-    /** Around a label, for its rim; in pixels. */
+    /** The margin around a label for its outline, in pixels. */
     private static final double RIM = 3;
 
     private final CanvasStack canvas;

@@ -48,7 +48,7 @@ public final class TopologyView extends VBox implements FrameView {
     private final PicturePointer pointer;
     private final StackPane stage;
     private final Label empty;
-    /** Where a message moves, JavaFX paints the backgrounds of all parents again. It skips a sibling that the canvas covers. */
+    /** The panel's background, as a sibling node. JavaFX repaints all parents' backgrounds where a message moves, but skips a sibling that the canvas covers. */
     private final Region backdrop = new Region();
 
     private Optional<DragViewModel> drag = Optional.empty();
@@ -91,7 +91,7 @@ public final class TopologyView extends VBox implements FrameView {
         setMinSize(200, 120);
     }
 
-    /** Takes away the field for commands, where the user only watches. */
+    /** Removes the client's command field, for a view-only picture. */
     public void removeClient() {
         header.getChildren().removeIf(ClientField.class::isInstance);
     }
@@ -122,12 +122,12 @@ public final class TopologyView extends VBox implements FrameView {
         pointer.setOnOpen(action);
     }
 
-    /** The context menu of a node, made anew each time it is asked for. */
+    /** Sets the context menu of a node. It is rebuilt each time it opens. */
     public void setNodeMenu(Function<NodeId, Optional<ContextMenu>> menu) {
         pointer.setNodeMenu(menu);
     }
 
-    /** The context menu of a host by its name, made anew each time it is asked for. */
+    /** Sets the context menu of a host, by host name. It is rebuilt each time it opens. */
     public void setHostMenu(Function<String, Optional<ContextMenu>> menu) {
         pointer.setHostMenu(menu);
     }
@@ -137,7 +137,7 @@ public final class TopologyView extends VBox implements FrameView {
         lab = Optional.of(control);
     }
 
-    /** Called with the name of the host that shall get a node; with none for a new host. */
+    /** Sets the action of the add buttons. It receives the name of the host that gets a node, or empty for a new host. */
     public void setOnAddNode(Consumer<Optional<String>> action) {
         onAddNode = action;
     }

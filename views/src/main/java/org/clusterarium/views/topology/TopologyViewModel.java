@@ -39,13 +39,13 @@ import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.Viewport;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what the picture shows at the window's moment, and makes its scene again only when that has changed. Needs no toolkit. */
+/** The live picture's model. Gathers the data of the displayed moment, and rebuilds the scene only when that data has changed. Needs no UI toolkit. */
 public final class TopologyViewModel {
-    /** Labels that count the seconds, and notes that expire, change in such steps. */
+    /** The update interval of running stopwatch labels and of notes that expire. */
     private static final long TICK_MICROS = 100_000;
-    /** The scene of many nodes takes longer than a frame. */
+    /** The update interval with many nodes, where building a scene takes longer than a frame. */
     private static final long COARSE_TICK_MICROS = 500_000;
-    /** No note about an event lasts longer. */
+    /** The longest time for which a note about an event is shown. */
     private static final long NOTED_MICROS = 10_000_000;
 
     private final MomentViewModel moment;
@@ -116,23 +116,23 @@ public final class TopologyViewModel {
         return zoomed;
     }
 
-    /** Where the slots on their way are told; asked for with every frame, like all sources. */
+    /** Sets the source of the running slot moves. Like all sources, it is called every frame. */
     public void setMoves(Supplier<List<SlotMove>> source) {
         moves = source;
     }
 
-    /** Where the plan that waits for Apply is told. */
+    /** Sets the source of the plan that waits for Apply. */
     public void setPlanned(Supplier<Optional<Plan>> source) {
         planned = source;
     }
 
-    /** Where the findings of the moment and the servers' {@code cluster-node-timeout} in milliseconds are told. */
+    /** Sets the sources of the current findings and of the servers' {@code cluster-node-timeout} in milliseconds. */
     public void setChecks(Supplier<List<Finding>> found, Supplier<OptionalLong> timeoutMillis) {
         findings = found;
         nodeTimeout = timeoutMillis;
     }
 
-    /** Where it is told what the slots hold, while the user asks for that. */
+    /** Sets the source of the slot readings, which is empty unless the user has selected a heat map. */
     public void setHeat(Supplier<Optional<SlotReadings>> source) {
         heat = source;
     }
@@ -204,7 +204,7 @@ public final class TopologyViewModel {
                 .forEach(lost -> lostCounts.put(snapshot.timeMicros(), lost));
         Moment told =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
-        // masters that get their slots one after the other are all first ones
+        // masters that get their slots one after the other all count as first masters
         if (firstMasters.isEmpty() || told.firstMasters().containsAll(firstMasters)) {
             firstMasters = told.firstMasters();
         }
@@ -219,9 +219,9 @@ public final class TopologyViewModel {
     }
 
     /**
-     * What moves in the latest scene at the window's moment.
+     * Builds the animation of the latest scene at the displayed moment.
      *
-     * @param stepWords for the one message of a simulation that stands after a single step
+     * @param stepWords supplies the label of the one message that is shown when a simulation is paused after a single step
      */
     public Motion motion(Function<Particle, String> stepWords) {
         Made last = Objects.requireNonNull(made, "No scene was made yet");
@@ -242,7 +242,7 @@ public final class TopologyViewModel {
         return motion;
     }
 
-    /** The message that a simulation has just sent or delivered, if it stands because of that. */
+    /** The message that a simulation has just sent or delivered, if it is paused after that step. */
     private Optional<Particle> step() {
         boolean stands = moment.live().get()
                 && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
@@ -251,7 +251,7 @@ public final class TopologyViewModel {
                 .flatMap(past -> MessageSource.step(past, moment.timeMicros().get()));
     }
 
-    /** A window that watches real servers all day shall cost next to nothing; any news wakes it up. */
+    /** Whether messages are left out to save CPU, because the window watches real servers live and unattended. Any change ends this. */
     private boolean rests() {
         return moment.unattended().get()
                 && moment.live().get()

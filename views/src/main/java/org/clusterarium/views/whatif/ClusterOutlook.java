@@ -14,7 +14,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
 
-/** What would happen to the slots of a cluster. */
+/** Predicts what the loss of nodes does to a cluster: the majority, the failover of each shard, and slot coverage. */
 final class ClusterOutlook implements OutageForecaster {
     private static final int SHARDS_TOLD = 12;
 

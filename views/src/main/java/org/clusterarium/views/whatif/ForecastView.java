@@ -26,7 +26,7 @@ import org.clusterarium.views.whatif.ForecastViewModel.Progress;
 import org.clusterarium.views.whatif.ForecastViewModel.TimeoutKind;
 import org.clusterarium.views.words.Messages;
 
-/** How long it would last: the question, how far the simulation is, the answer in a sentence and a picture, and other answers to compare it with. */
+/** The view of the outage duration forecast: its inputs, the simulation's progress, the result as a sentence and a histogram, and earlier results to compare. */
 final class ForecastView extends VBox {
     private static final int MIN_TIMEOUT = 50;
     private static final int MAX_TIMEOUT = 600_000;
@@ -65,7 +65,8 @@ final class ForecastView extends VBox {
         subscriptions.add(viewModel.progress().subscribe(this::showProgress));
         subscriptions.add(viewModel.problem().subscribe(text -> Parts.showText(problem, text)));
         subscriptions.add(viewModel.shown().subscribe(this::showAnswer));
-        // on a projector the answer is below the edge; while more runs come in, the user may scroll away
+        // scroll only when a new answer begins: on a projector it is off screen, but the user may scroll away while
+        // runs come in
         subscriptions.add(viewModel
                 .shown()
                 .map(shown -> shown.map(Answer::title))

@@ -34,14 +34,14 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** How long an outage would last: asked of simulations, and compared with what would be if the cluster were set or built differently. */
+/** Forecasts how long an outage would last by running simulations, and compares the result with other timeouts and topologies. */
 public final class ForecastViewModel {
-    /** Runs for one answer, and for each of several. */
+    /** The number of simulation runs for a single question; {@link #RUNS_TO_COMPARE} applies to each question of a comparison. */
     static final int RUNS = 200;
 
     static final int RUNS_TO_COMPARE = 60;
 
-    /** Each takes as long as a whole maintenance plan, and they hardly differ. */
+    /** The number of runs of a rolling restart. It is low because each run simulates a whole maintenance plan, and runs hardly differ. */
     static final int RUNS_OF_RESTARTS = 12;
 
     private static final int MAX_ANSWERS = 20;
@@ -88,7 +88,7 @@ public final class ForecastViewModel {
     private record Asked(WhatIfQuestion question, int runs) {}
 
     /**
-     * A question and what the simulation says, so far.
+     * A question and its forecast so far.
      *
      * @param title the question in a few words
      * @param brief the answer in a few words
@@ -101,8 +101,8 @@ public final class ForecastViewModel {
     }
 
     /**
-     * @param port to the simulations, empty while there are none
-     * @param lost hosts and nodes that die, asked for with each question
+     * @param port the simulation service; empty while there is none
+     * @param lost supplies the hosts and nodes that fail; called for each question
      * @param staged the plan that waits to be applied
      * @param ownTimeout node timeout of the cluster in milliseconds
      * @param texts of the bundle {@code Forecast}
@@ -131,7 +131,7 @@ public final class ForecastViewModel {
         });
     }
 
-    /** Puts everything into other words from now on; questions and answers stay, and a simulation goes on. */
+    /** Switches to the texts of another language. Questions and answers are kept, and a running simulation continues. */
     public void speak(Messages other) {
         texts = other;
         writer = new ForecastWriter(other);
@@ -154,7 +154,7 @@ public final class ForecastViewModel {
         return port.map(Optional::isPresent);
     }
 
-    /** What {@link #timeoutMillis} is. */
+    /** Which setting {@link #timeoutMillis} stands for. */
     ObservableValue<TimeoutKind> timeoutKind() {
         return moment.snapshot().map(TimeoutKind::of);
     }
@@ -169,12 +169,12 @@ public final class ForecastViewModel {
         return cut;
     }
 
-    /** The answer that is looked at; it grows while the simulation runs. */
+    /** The displayed answer; it is updated while the simulation runs. */
     public ReadOnlyObjectProperty<Optional<Answer>> shown() {
         return shown.getReadOnlyProperty();
     }
 
-    /** Whether nodes have come, gone, failed or changed places since the answer that is looked at: then it is about another cluster. */
+    /** Whether the displayed answer is outdated: since it was computed, nodes have joined, left, failed or changed roles. */
     ObservableValue<Boolean> isOutdated() {
         return shown.flatMap(known -> moment.snapshot()
                 .map(now -> known.filter(
@@ -193,22 +193,22 @@ public final class ForecastViewModel {
         return answers.getReadOnlyProperty();
     }
 
-    /** Empty while nothing is simulated. */
+    /** The simulation's progress; empty while none is running. */
     public ReadOnlyObjectProperty<Optional<Progress>> progress() {
         return progress.getReadOnlyProperty();
     }
 
-    /** Why there is no answer; empty if there is none to tell. */
+    /** The error message of a failed forecast; "" if there is none. */
     public ReadOnlyStringProperty problem() {
         return problem.getReadOnlyProperty();
     }
 
-    /** Looks at an answer again. */
+    /** Displays an earlier answer. */
     public void show(Answer answer) {
         shown.set(Optional.of(answer));
     }
 
-    /** Another deployment: what was asked about the one before is forgotten. */
+    /** Clears all questions and answers, because another deployment is shown. */
     private void forget() {
         cancel();
         answers.set(List.of());
@@ -231,7 +231,7 @@ public final class ForecastViewModel {
                         Optional.empty()));
     }
 
-    /** Simulates what is chosen. */
+    /** Starts the forecast for the selected failure. */
     public void ask() {
         cancel();
         question().ifPresent(asked -> waiting.add(new Asked(asked, RUNS)));
@@ -239,7 +239,7 @@ public final class ForecastViewModel {
     }
 
     /**
-     * Simulates what is chosen as it is, with half of the node timeout, with one more replica, and with replicas on other hosts. Also simulates the death of
+     * Simulates the selected failure as it is, with half of the node timeout, with one more replica, and with replicas on other hosts. Also simulates the death of
      * each host alone, and a rolling restart.
      */
     public void compare() {
@@ -353,7 +353,7 @@ public final class ForecastViewModel {
         return String.join(" · ", parts);
     }
 
-    /** Ends the simulation; what is known by then stays. */
+    /** Cancels the simulation; the results so far are kept. */
     public void cancel() {
         waiting.clear();
         number++;
@@ -361,7 +361,7 @@ public final class ForecastViewModel {
         port.getValue().ifPresent(Simulations::cancel);
     }
 
-    /** Shows what is chosen as it happens: in a simulation from the moment shown on, else in a copy. */
+    /** Plays the selected failure in the window: in a simulation from the displayed moment on, otherwise in a simulated copy. */
     public void watch() {
         port.getValue().ifPresent(simulations -> question().ifPresent(simulations::watch));
     }
@@ -397,7 +397,7 @@ public final class ForecastViewModel {
                         .orElse(address));
     }
 
-    /** What the answer takes for granted. */
+    /** The assumptions behind the answer, as text. */
     String assumptions(Answer answer) {
         return writer.assumptions(answer.forecast());
     }

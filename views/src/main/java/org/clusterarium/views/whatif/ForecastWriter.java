@@ -36,7 +36,7 @@ public final class ForecastWriter {
                 : texts.get("outage", seconds(outage.median()), seconds(outage.most()), seconds(outage.worst()));
     }
 
-    /** In a few words, for a table. */
+    /** The answer in a few words, for a table. */
     String brief(Forecast forecast) {
         if (forecast.notRecovered() > 0) {
             return texts.get(
@@ -49,9 +49,9 @@ public final class ForecastWriter {
     }
 
     /**
-     * One fact each.
+     * The details of a forecast, one fact per line.
      *
-     * @param names of masters by their addresses
+     * @param names maps a master's address to its display name
      */
     public List<String> details(Forecast forecast, UnaryOperator<String> names) {
         List<String> lines = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class ForecastWriter {
         return texts.get("lost", writes < 10 ? quantities.rate(writes) : quantities.count(Math.round(writes)));
     }
 
-    /** What it takes for granted, and what it cannot know. */
+    /** The assumptions and limits of the forecast, as text. */
     public String assumptions(Forecast forecast) {
         return texts.get("assumptions", quantities.count(forecast.writesPerSecond()));
     }

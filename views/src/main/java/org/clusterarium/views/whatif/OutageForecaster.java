@@ -6,12 +6,14 @@ import org.clusterarium.model.topology.NodeId;
 /** Says what would happen if nodes died. */
 interface OutageForecaster {
     /**
-     * @param dying nodes, those of the hosts among them
-     * @param hosts by name; their Sentinels die too
+     * Describes the effect of a failure.
+     *
+     * @param dying the nodes that fail, including those on the failing hosts
+     * @param hosts the names of the failing hosts; their Sentinels fail too
      */
     Outlook tell(Set<NodeId> dying, Set<String> hosts);
 
-    /** How bad it would be. */
+    /** The severity of a failure, without the description. */
     default Outlook.Damage damage(Set<NodeId> dying, Set<String> hosts) {
         return tell(dying, hosts).damage();
     }

@@ -27,7 +27,7 @@ public record Outlook(Damage damage, String headline, List<Line> lines) {
         STOP
     }
 
-    /** A fact, and how good it is. */
+    /** One fact of the forecast, with its severity. */
     public record Line(Damage damage, String text) {}
 
     /**

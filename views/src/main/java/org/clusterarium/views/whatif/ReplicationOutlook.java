@@ -18,7 +18,7 @@ import org.clusterarium.views.whatif.Outlook.Line;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
-/** What would happen to masters outside a cluster, which only Sentinels replace. */
+/** Predicts what the loss of nodes does to masters outside a cluster, which only Sentinels can fail over. */
 final class ReplicationOutlook implements OutageForecaster {
     private final DeploymentSnapshot seen;
     private final Messages texts;
@@ -64,7 +64,7 @@ final class ReplicationOutlook implements OutageForecaster {
         return new Outlook(worst, texts.get("group." + worst.name(), gone > 0 ? gone : paused), lines);
     }
 
-    /** What the Sentinels that live on will say. */
+    /** The reports that the surviving Sentinels would give after the failure. */
     private SentinelReports left(Set<NodeId> dying, Set<String> hosts) {
         List<HostStatus> dead = seen.hosts().stream()
                 .filter(host -> hosts.contains(host.host().name()))

@@ -40,7 +40,7 @@ public final class WhatIfView extends VBox {
     private final ForecastView duration;
     private List<String> shape = List.of();
 
-    /** @param durations says how long it would last */
+    /** @param durations the model that forecasts how long the outage would last */
     public WhatIfView(WhatIfViewModel viewModel, ForecastViewModel durations, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;

@@ -33,11 +33,11 @@ import org.clusterarium.views.whatif.Outlook.NodeChoice;
 import org.clusterarium.views.words.Messages;
 
 /**
- * What would happen if hosts or nodes died at the moment shown; nothing is done to them. Whether the cluster requires full coverage is asked once
- * where a node can be asked; otherwise Redis' default is assumed, and the person may say otherwise.
+ * Predicts what would happen if the selected hosts or nodes failed at the displayed moment, without touching them. It reads {@code cluster-require-full-coverage}
+ * once if a node can be queried. Otherwise it assumes Redis' default. The user can override the value.
  */
 public final class WhatIfViewModel {
-    /** Least time between two forecasts while the user changes nothing, in microseconds of wall time. */
+    /** The minimum time between two forecasts while the user changes nothing, in microseconds of wall time. */
     static final long REST_MICROS = 500_000;
 
     private static final String FULL_COVERAGE = "cluster-require-full-coverage";
@@ -78,7 +78,7 @@ public final class WhatIfViewModel {
         });
     }
 
-    /** Puts everything into other words from now on; what was chosen stays. */
+    /** Switches to the texts of another language; the selection is kept. */
     public void speak(Messages texts) {
         this.texts = texts;
         compute();
@@ -89,7 +89,7 @@ public final class WhatIfViewModel {
         return choices.getReadOnlyProperty();
     }
 
-    /** Whether each host tells what its loss alone would do. In a lab it does not at first, so that a class can guess. */
+    /** Whether each host shows the effect of its loss alone. In a lab this starts off, so that a class can guess. */
     public BooleanProperty answers() {
         return answers;
     }
@@ -127,7 +127,7 @@ public final class WhatIfViewModel {
         return lost;
     }
 
-    /** The person says whether full coverage is required. */
+    /** Overrides whether full coverage is required with the user's choice. */
     public void chooseFullCoverage(boolean required) {
         fullCoverage = required;
         knowledge.set(Knowledge.CHOSEN);
@@ -150,7 +150,7 @@ public final class WhatIfViewModel {
         compute();
     }
 
-    /** All live. */
+    /** Deselects all hosts and nodes. */
     public void clear() {
         hosts.clear();
         nodes.clear();
@@ -245,7 +245,7 @@ public final class WhatIfViewModel {
                 id, Integer.toString(node.address().port()), node.isMaster(), nodes.contains(id), dead.contains(id));
     }
 
-    /** Killed processes are dead before the others know. */
+    /** The nodes that are already dead, including killed processes that the other nodes have not noticed yet. */
     private Set<NodeId> dead() {
         Set<NodeId> dead = new TreeSet<>();
         for (ClusterNode node : seen.topology().nodes()) {

@@ -6,7 +6,7 @@ import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.Messages;
 
-/** Addresses as they are typed, with words about what cannot be read. */
+/** Parses the addresses that the user types, with localized error messages. */
 public final class AddressWords {
     private final Messages texts;
 
@@ -14,7 +14,7 @@ public final class AddressWords {
         texts = Messages.of(AddressWords.class, "Wizard", language);
     }
 
-    /** @throws IllegalArgumentException with words for the person unless it is exactly one {@code host:port} */
+    /** @throws IllegalArgumentException with a message for the user, unless the text is exactly one {@code host:port} */
     public NodeAddress one(String text) {
         List<NodeAddress> all = all(text);
         if (all.size() != 1) {
@@ -23,7 +23,7 @@ public final class AddressWords {
         return all.get(0);
     }
 
-    /** @throws IllegalArgumentException with words for the person if one cannot be read, or there is none */
+    /** @throws IllegalArgumentException with a message for the user, if an address cannot be parsed or there is none */
     public List<NodeAddress> all(String text) {
         List<NodeAddress> seeds;
         try {

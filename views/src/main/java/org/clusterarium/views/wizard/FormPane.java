@@ -25,9 +25,9 @@ import org.clusterarium.views.control.Spoken;
 import org.clusterarium.views.words.Messages;
 
 /**
- * The fields of a wizard, one below the other: what each is called, the control, and below it what is wrong with it. What is wrong with boxes and buttons
- * is told below all fields, so that the next box stays under the mouse. Texts are
- * {@code field.<name>}, {@code prompt.<name>} and {@code note.<name>}; ids are {@code <wizard>-<name>}.
+ * A wizard's form: a column of fields, each with a label, a control, and its validation error below. Errors of check boxes and radio buttons appear below all
+ * fields, so that the next box stays under the mouse. Texts are {@code field.<name>}, {@code prompt.<name>} and {@code note.<name>}; ids are
+ * {@code <wizard>-<name>}.
  */
 public final class FormPane extends VBox {
     private final WizardRequest request;
@@ -36,7 +36,7 @@ public final class FormPane extends VBox {
     private final Map<String, Label> problems = new LinkedHashMap<>();
     private final Map<String, Node> controls = new LinkedHashMap<>();
 
-    /** The garbage collector would take these bindings, and their fields would then stay as they are. */
+    /** Keeps the bindings reachable. Otherwise they would be garbage collected, and their fields would stop updating. */
     private final List<ObservableValue<Boolean>> conditions = new ArrayList<>();
 
     private int problemsAtEnd;
@@ -48,7 +48,7 @@ public final class FormPane extends VBox {
         getStyleClass().add("wizard-form");
     }
 
-    /** Adds a control with its name above it and the place for what is wrong below it. */
+    /** Adds a control, with its label above it and room for a validation error below it. */
     public <N extends Node> N add(String name, N control) {
         Label label = Parts.label(texts.get("field." + name), "wizard-label");
         label.setLabelFor(control);
@@ -86,7 +86,7 @@ public final class FormPane extends VBox {
         text(name, new TextField(), value);
     }
 
-    /** A text in another control, such as a password. */
+    /** Adds a text field that uses the given control, such as a password field. */
     public <F extends TextInputControl> F text(String name, F field, StringProperty value) {
         field.setPromptText(texts.get("prompt." + name));
         field.textProperty().bindBidirectional(value);
@@ -117,12 +117,12 @@ public final class FormPane extends VBox {
         return add(name, buttons);
     }
 
-    /** One of the nodes, each with its figures. */
+    /** Adds a drop-down list of nodes, each with its key facts. */
     public void node(String name, NodeChoice choice) {
         node(name, choice, this::describe);
     }
 
-    /** A node with its figures in one line. */
+    /** A one-line label of a node with its key facts. */
     public Node label(NodeOption node) {
         NodeLabel label = new NodeLabel();
         label.show(node, describe(node));
@@ -133,7 +133,7 @@ public final class FormPane extends VBox {
         return words.of(node, request.subject());
     }
 
-    /** One of the nodes; the detail says what matters about each here. */
+    /** Adds a drop-down list of nodes; {@code detail} supplies the text after each name. */
     public ComboBox<NodeOption> node(String name, NodeChoice choice, Function<NodeOption, String> detail) {
         ComboBox<NodeOption> box = new ComboBox<>();
         box.setMaxWidth(Double.MAX_VALUE);
@@ -177,7 +177,7 @@ public final class FormPane extends VBox {
         conditions.getLast().subscribe(holds -> Parts.show(part, holds));
     }
 
-    /** Things to tick, one below the other; ids end in the given word. */
+    /** Adds a column of check boxes. {@code ids} supplies the suffix of each box's id, and {@code looks} its graphic. */
     public <T> VBox ticks(String name, Ticks<T> ticks, Function<T, String> ids, Function<T, Node> looks) {
         VBox rows = Parts.column("wizard-choice");
         ticks.options()
@@ -209,7 +209,7 @@ public final class FormPane extends VBox {
         }
     }
 
-    /** Shows what is wrong beside its field, and nothing beside all others. */
+    /** Shows the draft's validation error at its field, and clears all other errors. */
     void show(WizardDraft draft) {
         problems.values().forEach(label -> Parts.showText(label, ""));
         if (draft instanceof WizardDraft.Problem(String field, String text)) {

@@ -8,7 +8,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.topology.NodeId;
 
-/** One of several nodes; the choice survives a new look at the cluster as long as the node is still offered. */
+/** A single choice among nodes. It survives a new survey of the cluster as long as the node is still offered. */
 public final class NodeChoice {
     private final ReadOnlyObjectWrapper<List<NodeOption>> options = new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<NodeOption> value = new SimpleObjectProperty<>();
@@ -19,7 +19,7 @@ public final class NodeChoice {
         this.wanted = wanted;
     }
 
-    /** Offers these and no others; without an earlier choice among them the first is chosen. */
+    /** Replaces the options. If the previous choice is not among them, the first option is chosen. */
     public void offer(List<NodeOption> nodes) {
         offerWithoutDefault(nodes);
         if (value.get() == null && !nodes.isEmpty()) {
@@ -27,7 +27,7 @@ public final class NodeChoice {
         }
     }
 
-    /** Offers these and no others; without an earlier choice among them none is chosen. */
+    /** Replaces the options. If the previous choice is not among them, nothing is chosen. */
     public void offerWithoutDefault(List<NodeOption> nodes) {
         Optional<NodeId> before = chosen().map(NodeOption::id).or(() -> wanted);
         options.set(List.copyOf(nodes));
@@ -38,7 +38,7 @@ public final class NodeChoice {
         value.set(kept.orElse(null));
     }
 
-    /** Pointed at by the person, but not offered so far. */
+    /** The node that the user preselected, as long as it has not been offered. */
     public Optional<NodeId> wanted() {
         return wanted;
     }

@@ -8,7 +8,7 @@ import org.clusterarium.views.control.FittingLabel;
 import org.clusterarium.views.control.NodeGlyph;
 import org.clusterarium.views.control.Parts;
 
-/** A node in one line: its sign, its name, and what matters about it here. */
+/** A node in one line: its icon, its name, and a detail text. */
 public final class NodeLabel extends HBox {
     private final NodeGlyph glyph = new NodeGlyph();
     private final Label name = Parts.fixedLabel("", "strong");

@@ -7,15 +7,15 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * A node that can be chosen.
  *
- * @param name as elsewhere in the window
+ * @param name its display name, as elsewhere in the window
  * @param address {@code host:port}
- * @param host what dies together with it
+ * @param host the host that it runs on
  * @param masterId its master, empty for a master
- * @param shard number of its shard by colour, -1 for none
- * @param slots it owns, 0 … 16384
- * @param keys it holds, empty if it could not be asked
- * @param lagBytes of a replica behind its master, empty if unknown, and for masters
- * @param usable whether no node says that it has failed
+ * @param shard the shard number that selects its colour, -1 for none
+ * @param slots the number of slots it owns, 0 … 16384
+ * @param keys the number of keys it holds, empty if it could not be queried
+ * @param lagBytes a replica's lag behind its master; empty if unknown, and for masters
+ * @param usable whether no node reports it as failed
  */
 public record NodeOption(
         NodeId id,

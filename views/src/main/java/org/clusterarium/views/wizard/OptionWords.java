@@ -9,7 +9,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 
-/** What is said about a node that can be chosen: address, role, slots and keys, or how far it is behind. */
+/** Formats the details of a selectable node: address, role, slots and keys, or replication lag. */
 public final class OptionWords {
     private final Messages texts;
     private final Quantities quantities;

@@ -9,7 +9,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
-/** Any number of several things, each ticked or not; ticks survive a new look as long as the thing is still offered. */
+/** A multiple choice, shown as check boxes. A tick survives a new survey of the cluster as long as its item is still offered. */
 public final class Ticks<T> {
     private final ReadOnlyObjectWrapper<List<T>> options = new ReadOnlyObjectWrapper<>(List.of());
     private final Map<Object, BooleanProperty> ticks = new LinkedHashMap<>();
@@ -17,8 +17,8 @@ public final class Ticks<T> {
     private final Runnable onChange;
 
     /**
-     * @param keys by what a thing is known again
-     * @param onChange called after every tick
+     * @param keys returns the key that identifies an item across surveys
+     * @param onChange called whenever a box is ticked or unticked
      */
     public Ticks(Function<T, Object> keys, Runnable onChange) {
         this.keys = keys;

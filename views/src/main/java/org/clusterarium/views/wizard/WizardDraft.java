@@ -2,7 +2,7 @@ package org.clusterarium.views.wizard;
 
 import org.clusterarium.model.plan.Plan;
 
-/** What became of the choices in a wizard so far. */
+/** The result of planning from a wizard's current choices: a plan, or the reason why there is none. */
 public sealed interface WizardDraft {
     /** Something must be chosen or typed before anything can be planned. */
     record Missing(String hint) implements WizardDraft {}
@@ -14,7 +14,7 @@ public sealed interface WizardDraft {
      */
     record Problem(String field, String text) implements WizardDraft {}
 
-    /** The choices ask for nothing that is not so already. */
+    /** The choices would change nothing. */
     record Nothing(String text) implements WizardDraft {}
 
     /** A plan that may be staged. */

@@ -17,9 +17,8 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.words.Messages;
 
 /**
- * What one wizard asks for: the choices of a person, and how a plan is made from them. The base of the view models of all wizards; the frame
- * ({@link WizardViewModel}) looks at the cluster, plans anew after every choice and stages the result. Belongs to the window's thread and needs
- * no toolkit.
+ * The base class of the wizards' view models: holds the user's choices and makes a plan from them. The frame ({@link WizardViewModel}) surveys the cluster, replans
+ * after every choice and stages the result. Use on the window's thread; needs no UI toolkit.
  */
 public abstract class WizardRequest {
     private final ReadOnlyIntegerWrapper revision = new ReadOnlyIntegerWrapper();
@@ -54,11 +53,11 @@ public abstract class WizardRequest {
         return Set.of();
     }
 
-    /** The cluster was looked at, for the first time or again: choices that are still possible stay. */
+    /** Updates the options after each survey of the cluster. Choices that are still possible are kept. */
     protected void fill(WizardSubject looked) {}
 
     /**
-     * Reads the choices, on the window's thread; what it hands back plans from them, on any thread, and may fail with an
+     * Reads the choices on the window's thread. The returned supplier plans from them on any thread, and may throw a
      * {@link org.clusterarium.model.plan.RefusedException}.
      */
     protected abstract Supplier<WizardDraft> drafting(WizardSubject looked);
@@ -67,18 +66,18 @@ public abstract class WizardRequest {
     protected abstract String blamed();
 
     /**
-     * What must be found out before the first of two pages is left; fails with words for the person.
+     * Runs the checks that must pass before the user leaves the first of two pages. The stage fails with a message for the user.
      *
-     * @throws IllegalArgumentException with such words if what is typed cannot be read
+     * @throws IllegalArgumentException with such a message if the input cannot be parsed
      */
     protected CompletionStage<Void> leave() {
         return CompletableFuture.completedFuture(null);
     }
 
     /**
-     * The wizard was closed: what it has started and does not need any more must end.
+     * Called when the wizard closes. It must stop anything it has started and no longer needs.
      *
-     * @param isStaged whether its plan goes on, or it was cancelled
+     * @param isStaged true if its plan was staged, false if it was cancelled
      */
     protected void closed(boolean isStaged) {}
 
@@ -130,7 +129,7 @@ public abstract class WizardRequest {
         }
     }
 
-    /** Something was chosen that is no observable value. */
+    /** Reports the change of a choice that is not an observable value, so that a new plan is made. */
     protected final void changed() {
         revision.set(revision.get() + 1);
     }
@@ -141,7 +140,7 @@ public abstract class WizardRequest {
         changed();
     }
 
-    /** The cluster as it was looked at, empty until then. */
+    /** The surveyed cluster; empty before the first survey. */
     public final Optional<WizardSubject> subject() {
         return subject;
     }

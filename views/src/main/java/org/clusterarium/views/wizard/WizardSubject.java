@@ -18,12 +18,12 @@ import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.views.words.NodeNames;
 
 /**
- * What a wizard is about: a cluster as it was looked at when the wizard opened.
+ * The cluster that a wizard works on, as surveyed when the wizard opened.
  *
- * @param names of its nodes, as elsewhere in the window
- * @param shards by which the window colours its nodes
- * @param lab that runs its nodes; empty for real servers
- * @param hosts as the window shows them
+ * @param names the display names of its nodes, as elsewhere in the window
+ * @param shards the numbering by which the window colours its nodes
+ * @param lab the lab that runs its nodes; empty for real servers
+ * @param hosts its hosts, as the window shows them
  */
 public record WizardSubject(
         ClusterSurvey survey,
@@ -36,7 +36,7 @@ public record WizardSubject(
         return survey.picture();
     }
 
-    /** Members that fit, masters first in the order of their slots, replicas by name. */
+    /** The members that match the filter: masters first in the order of their slots, then replicas by name. */
     public List<NodeOption> nodes(Predicate<NodeOption> filter) {
         return picture().topology().nodes().stream()
                 .filter(ClusterNode::isMember)

@@ -31,8 +31,8 @@ import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.words.Messages;
 
 /**
- * The frame of all wizards, over the window: title, the form of the page at the left, what it would do at the right (below, where the window
- * is narrow), and the buttons in the order of the platform. Esc cancels, Enter is the next or last step; the focus stays inside while it is open.
+ * The dialog frame of all wizards: title, the page's form at the left, the plan preview at the right (below in a narrow window), and the buttons. Esc cancels, and
+ * Enter goes to the next page or stages the plan. The focus stays inside while it is open.
  */
 public final class WizardView extends StackPane {
     private static final Duration TIMEOUT = Duration.millis(300);
@@ -191,7 +191,7 @@ public final class WizardView extends StackPane {
         }
     }
 
-    /** The form is made when there is something to choose from. */
+    /** Shows the current page. Its form is built only once the survey has supplied the options. */
     private void showPage() {
         viewModel.request().get().ifPresent(request -> {
             int page = viewModel.page().get();
@@ -238,7 +238,7 @@ public final class WizardView extends StackPane {
         back.setDisable(viewModel.page().get() == 0);
     }
 
-    /** A form that is new comes into the scene with the next layout only. */
+    /** Focuses a form's first field. A new form joins the scene only with the next layout, so this may be deferred. */
     private static void focus(FormPane made) {
         if (made.getScene() != null) {
             made.focusFirst();
@@ -251,7 +251,7 @@ public final class WizardView extends StackPane {
         }
     }
 
-    /** Side by side, or one below the other where the window is narrow or the text large. */
+    /** Lays out form and preview side by side, or one below the other if the window is narrow or the text is large. */
     private void arrange() {
         double em = title.getFont().getSize() / TITLE_EM;
         boolean wanted = getWidth() < NARROW_EM * em;
@@ -281,7 +281,7 @@ public final class WizardView extends StackPane {
         return scroll;
     }
 
-    /** Lines are typed into areas with Enter; on a button it presses that one. */
+    /** Enter goes to the next step, except in a text area, where it adds a line, and on a button, which it presses. */
     private void onEnter(KeyEvent event) {
         if (event.getCode() != KeyCode.ENTER || event.getTarget() instanceof TextArea) {
             return;

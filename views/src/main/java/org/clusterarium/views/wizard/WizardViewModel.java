@@ -39,18 +39,18 @@ import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 
 /**
- * The frame of all wizards: looks at the cluster, shows one request page by page, plans anew after every choice, and stages the plan in the
- * end. Nothing is sent that changes anything, and a cancelled wizard leaves nothing behind. Belongs to the window's thread.
+ * The model of the wizard frame: surveys the cluster, shows one request page by page, replans after every choice, and finally stages the plan. It sends no command
+ * that changes anything, and a cancelled wizard leaves nothing behind. Use on the window's thread.
  */
 public final class WizardViewModel {
-    /** How far the look at the cluster is. */
+    /** The state of the cluster survey. */
     public enum SurveyState {
         LOADING,
         READY,
         FAILED
     }
 
-    /** A draft, and its plan as it is told. */
+    /** A draft, with the description of its plan if it has one. */
     public record Preview(WizardDraft draft, Optional<PlanStory> story) {}
 
     private final MomentViewModel moment;
@@ -77,8 +77,8 @@ public final class WizardViewModel {
 
     /**
      * @param windowThread runs a task later on the window's thread
-     * @param planning runs what takes long, anywhere
-     * @param staging takes the plan in the end, with the look at the cluster that it was made from
+     * @param planning runs the planning, which can be slow, on any thread
+     * @param staging receives the final plan, with the survey that it was made from
      */
     public WizardViewModel(
             MomentViewModel moment,
@@ -103,7 +103,7 @@ public final class WizardViewModel {
         cancel();
     }
 
-    /** Opens a wizard for the deployment in the window; does nothing where there is no work to do. */
+    /** Opens a wizard for the shown deployment; does nothing if that deployment supports no operations. */
     public void open(WizardRequest wanted) {
         cancel();
         if (moment.operations().isEmpty()) {
@@ -118,12 +118,12 @@ public final class WizardViewModel {
         look();
     }
 
-    /** How far the look at the cluster is. */
+    /** The progress of the cluster survey. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
         return awaited.counts();
     }
 
-    /** Looks at the cluster, the first time or again. */
+    /** Surveys the cluster, for the first time or again. */
     public void look() {
         WizardRequest current = request.get().orElse(null);
         Inspection inspection = moment.inspection().orElse(null);
@@ -218,7 +218,7 @@ public final class WizardViewModel {
         return new Preview(new WizardDraft.Missing(texts.get("hint")), Optional.empty());
     }
 
-    /** Closes the wizard; nothing of it stays. */
+    /** Closes the wizard and discards its state. */
     public void cancel() {
         close(false);
     }
@@ -242,7 +242,7 @@ public final class WizardViewModel {
         page.set(Math.max(0, page.get() - 1));
     }
 
-    /** To the next page, once the present one is found to be right; on the last one stages the plan. */
+    /** Goes to the next page once the current one has passed its checks. On the last page it stages the plan. */
     public void next() {
         WizardRequest current = request.get().orElse(null);
         if (current == null || busy.get() || look.get() != SurveyState.READY) {
@@ -273,7 +273,7 @@ public final class WizardViewModel {
         }
     }
 
-    /** What was chosen a moment ago may still be being planned: then it is staged as soon as it is. */
+    /** Stages the plan. If the latest choice is still being planned, staging happens as soon as that is done. */
     private void finish(WizardRequest current) {
         finishWanted = !drafted;
         Optional<WizardSubject> subject = current.subject();
@@ -288,7 +288,7 @@ public final class WizardViewModel {
         return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(Reason.of(trouble));
     }
 
-    /** What the wizard does, which differs for some outside a cluster. */
+    /** The wizard's introduction. Some wizards have a different text for deployments that are not clusters. */
     public String intro(WizardRequest wanted) {
         boolean hasBus = moment.snapshot().get().topology().has(Capability.BUS);
         boolean differs = !hasBus && wanted.texts().has("intro.servers");
@@ -304,12 +304,12 @@ public final class WizardViewModel {
         return look.getReadOnlyProperty();
     }
 
-    /** Why the look at the cluster failed. */
+    /** Why the cluster survey failed. */
     public ReadOnlyObjectProperty<String> failure() {
         return failure.getReadOnlyProperty();
     }
 
-    /** What came of the choices. */
+    /** The draft and plan preview for the current choices. */
     public ReadOnlyObjectProperty<Preview> told() {
         return told.getReadOnlyProperty();
     }

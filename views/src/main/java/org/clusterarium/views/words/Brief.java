@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Lists that a server can make as long as it likes: each line becomes a label, and thousands of labels stop the window. */
+/** Truncates lists whose length a server controls. Each line becomes a label, and thousands of labels would freeze the window. */
 public final class Brief {
-    /** Lines that are shown. */
+    /** The maximum number of lines that are shown. */
     public static final int MAX = 50;
 
     private Brief() {}
 
     /**
-     * The first lines, and one that stands for all others.
+     * The first {@link #MAX} lines, plus one line that stands for the rest.
      *
-     * @param others that line, for their number
+     * @param others builds that line from the number of omitted lines
      */
     public static List<String> of(List<String> lines, IntFunction<String> others) {
         if (lines.size() <= MAX) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Verdict;
 
-/** Why a command that a person typed is not sent, and what to use instead. */
+/** Explains why a typed command is not sent, and what to use instead. */
 public final class CommandWords {
     private final Messages texts;
 
@@ -12,7 +12,7 @@ public final class CommandWords {
         this.texts = Messages.of(CommandWords.class, "Command", language);
     }
 
-    /** One or two sentences: for commands that people miss most, what to use instead. */
+    /** The reason for the refusal in one or two sentences. For the commands that users miss most, it names an alternative. */
     public String refusal(Verdict verdict, NodeCommand command) {
         String own = "command." + command.words().replace(' ', '.');
         return texts.has(own) ? texts.get(own) : texts.get("refused." + verdict, command.words());

@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeId;
 public final class Evidence {
     private Evidence() {}
 
-    /** Nodes of findings that are told together. */
+    /** The distinct nodes that a group of findings is about. */
     public static List<NodeId> nodes(List<Finding> alike) {
         return alike.stream()
                 .flatMap(finding -> nodes(finding).stream())
@@ -24,7 +24,7 @@ public final class Evidence {
                 .toList();
     }
 
-    /** The nodes that it is about, not those that say so. */
+    /** The nodes that a finding is about, not the nodes that reported it. */
     public static List<NodeId> nodes(Finding finding) {
         return switch (finding) {
             case SlotFinding f -> ofSlot(f);
@@ -145,7 +145,7 @@ public final class Evidence {
         };
     }
 
-    /** Servers only: a Sentinel has no page to go to. */
+    /** The servers that a Sentinel finding is about. Sentinels are left out, because they have no page to link to. */
     private static List<NodeId> servers(SentinelFinding finding) {
         return switch (finding) {
             case SentinelFinding.MasterDown f -> List.of(f.server());
@@ -167,7 +167,7 @@ public final class Evidence {
         };
     }
 
-    /** The first slot that it is about. */
+    /** The first slot that a finding is about. */
     public static Optional<Integer> slot(Finding finding) {
         return finding.slots().stream().boxed().findFirst();
     }

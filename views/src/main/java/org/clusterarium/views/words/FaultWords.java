@@ -19,17 +19,17 @@ public final class FaultWords {
         quantities = new Quantities(language);
     }
 
-    /** As an order, e.g. "Kill host02". */
+    /** A fault in the imperative, e.g. "Kill host02". */
     public String of(Fault fault) {
         return of(fault, NodeId::shortForm);
     }
 
-    /** A fault as an order, such as "Kill host02", with these names for nodes. */
+    /** A fault in the imperative, such as "Kill host02", with these names for nodes. */
     public String of(Fault fault, Function<NodeId, String> names) {
         return text(fault, ".do", names);
     }
 
-    /** As a story tells it, e.g. "host02 killed". */
+    /** A fault in the past tense, e.g. "host02 killed". */
     public String done(Fault fault, Function<NodeId, String> names) {
         return text(fault, ".done", names);
     }

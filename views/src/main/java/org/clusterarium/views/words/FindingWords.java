@@ -29,7 +29,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Findings of a check in words, for the window and for the command line: what is so, why it matters, what helps. Needs no toolkit. */
+/** Formats the findings of a check for the window and the command line: the problem, why it matters, and the remedy. Needs no UI toolkit. */
 public final class FindingWords {
     private static final String MEMORY = "maxmemory";
 
@@ -40,8 +40,8 @@ public final class FindingWords {
     private final int allNodes;
 
     /**
-     * @param names what nodes are called
-     * @param mostListed so many nodes or ranges of slots are listed before the rest is only counted; at least 1
+     * @param names returns a node's display name
+     * @param mostListed the maximum number of nodes or slot ranges to list; the rest is only counted; at least 1
      */
     public FindingWords(Locale language, Function<NodeId, String> names, int mostListed) {
         this(language, names, mostListed, 0);
@@ -55,20 +55,20 @@ public final class FindingWords {
         this.allNodes = allNodes;
     }
 
-    /** Returns words for a survey in which so many nodes answered: what is so for all of them, or what all of them say, is told without their names. */
+    /** Returns a formatter for a survey in which this many nodes replied. A finding about all of them, or reported by all, then omits their names. */
     public FindingWords among(int nodes) {
         return new FindingWords(texts.locale(), names, mostListed, nodes);
     }
 
-    /** Words for a terminal: nodes by their addresses, and nothing left out. */
+    /** A formatter for a terminal: names nodes by their addresses, and truncates no list. */
     public static FindingWords ofAddresses(ClusterTopology topology, Locale language) {
         return ofAddresses(topology, Map.of(), language);
     }
 
     /**
-     * Words for a terminal that also name others by their addresses.
+     * A formatter for a terminal that also names non-members by their addresses.
      *
-     * @param others where they are, such as Sentinels
+     * @param others the addresses of non-members, such as Sentinels
      */
     public static FindingWords ofAddresses(ClusterTopology topology, Map<NodeId, NodeAddress> others, Locale language) {
         return new FindingWords(
@@ -80,7 +80,7 @@ public final class FindingWords {
                 Integer.MAX_VALUE);
     }
 
-    /** What is so, in one sentence without a full stop. */
+    /** Describes the problem in one sentence without a full stop. */
     public String what(Finding finding) {
         String ofAll = kind(finding) + ".all";
         if (allNodes > 1 && texts.has(ofAll) && Evidence.nodes(finding).size() == allNodes) {
@@ -89,7 +89,7 @@ public final class FindingWords {
         return texts.get(kind(finding) + ".what", arguments(finding));
     }
 
-    /** What is so in a few words, for a line that has room for two such reasons; only frequent reasons have them. */
+    /** Describes a group of findings in a few words, for a line with room for two such texts. Empty except for frequent kinds of findings. */
     public Optional<String> brief(List<Finding> alike, List<Finding> all) {
         // with full coverage, a master that is down stops the keys of all masters
         boolean stopsAll = alike.get(0) instanceof SlotFinding.SlotsOfFailedOwner
@@ -112,10 +112,10 @@ public final class FindingWords {
     }
 
     /**
-     * What is so, finding after finding. What is alike is told together: a reshard that was killed leaves hundreds of open slots, and servers that
-     * share one host do so for every master.
+     * Describes findings, with one sentence for each group of similar ones. For example, a killed reshard leaves hundreds of open slots, and servers on a single
+     * host give one finding for every master.
      *
-     * @return the sentences, each by the findings that it tells
+     * @return the sentences, keyed by the findings that each describes
      */
     public Map<List<Finding>, String> together(List<Finding> findings) {
         Map<List<Finding>, String> sentences = new LinkedHashMap<>();
@@ -123,7 +123,7 @@ public final class FindingWords {
         return sentences;
     }
 
-    /** Findings in the groups that are told together. */
+    /** Groups the findings that are described in one sentence. */
     public static List<List<Finding>> alike(List<Finding> findings) {
         Map<Object, List<Finding>> alike = new LinkedHashMap<>();
         for (Finding finding : findings) {
@@ -132,7 +132,7 @@ public final class FindingWords {
         return List.copyOf(alike.values());
     }
 
-    /** Findings with equal ones are told together. */
+    /** The grouping key: findings with equal keys are described in one sentence. */
     private static Object likeness(Finding finding) {
         return switch (finding) {
             case SlotFinding.SlotOpen(NodeId node, OpenSlot open) -> List.of(node, open.direction(), open.peer());
@@ -168,12 +168,12 @@ public final class FindingWords {
         return texts.get(kind(finding) + ".why" + variant);
     }
 
-    /** What helps, or why a person must decide; for a finding that was not seen to get better. */
+    /** The remedy, or why the user must decide, for a finding that is not known to be improving. */
     public String help(Finding finding) {
         return help(finding, false);
     }
 
-    /** @param improves whether it gets better by itself, as {@link org.clusterarium.model.check.Progress} has found */
+    /** @param improves whether the finding is improving without intervention, as {@link org.clusterarium.model.check.Progress} has found */
     public String help(Finding finding, boolean improves) {
         if (improves) {
             return texts.get("help.WAIT");
@@ -206,7 +206,7 @@ public final class FindingWords {
         return texts.get("state." + state);
     }
 
-    /** The word and what it means. */
+    /** A state's name together with its meaning. */
     public String state(HealthState state) {
         return texts.get("state", name(state), meaning(state));
     }
@@ -215,7 +215,7 @@ public final class FindingWords {
         return WireNames.of(finding);
     }
 
-    /** Nodes that share an address are named by their ids. */
+    /** The arguments of a finding's message. Nodes that share an address are named by their ids. */
     private Object[] arguments(Finding finding) {
         return switch (finding) {
             case SlotFinding f -> ofSlot(f);
@@ -415,7 +415,7 @@ public final class FindingWords {
                 Long.toString(TimeUnit.MILLISECONDS.toSeconds(down.downAfterMillis())));
     }
 
-    /** The beginning of a command for one server. */
+    /** The start of a {@code redis-cli} command line for one server. */
     private String client(NodeId server) {
         String name = names.apply(server);
         int colon = name.lastIndexOf(':');
@@ -446,7 +446,7 @@ public final class FindingWords {
         return allNodes > 2 && nodes.size() == allNodes ? texts.get("allOthers", nodes.size()) : nodes(nodes);
     }
 
-    /** The odd ones first, and most nodes only counted. */
+    /** Lists the differing values of a setting, the rarest first. The nodes with the most common value are only counted. */
     private String settings(ConfigurationFinding.ConfigurationDiffers finding) {
         List<Map.Entry<String, List<NodeId>>> byValue = finding.nodesByValue().entrySet().stream()
                 .sorted(Comparator.comparingInt(value -> value.getValue().size()))

@@ -7,9 +7,9 @@ import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
 import org.clusterarium.views.words.InvestigationWords.Summary;
 
-/** Which keys are hot, and what it costs to find out. */
+/** Formats the result of a hot key search, and the load that the search puts on the servers. */
 public final class HotKeyWords {
-    /** Less is no more than others have. */
+    /** A key with a smaller share of the load does not count as hot. */
     private static final double NOTEWORTHY_PERCENT = 5;
 
     private final Messages texts;
@@ -21,15 +21,15 @@ public final class HotKeyWords {
     }
 
     /**
-     * What the servers do meanwhile, for a person who decides.
+     * Describes the load that a search method puts on the servers, so that the user can decide.
      *
-     * @param seconds that they do it at most
+     * @param seconds the maximum duration of the search
      */
     public String cost(HotKeys.Method way, int seconds) {
         return texts.get("hot.cost." + way, seconds + " s", quantities.count(HotKeySearch.ENOUGH));
     }
 
-    /** The answer first. */
+    /** Summarises a search, starting with the hottest key. */
     public Summary summary(HotKeys found) {
         return found.hottest()
                 .map(key -> new Summary(answer(found.way(), key), detail(found, key)))

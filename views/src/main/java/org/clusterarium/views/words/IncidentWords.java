@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeId;
 public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
     private static final int MAX_LISTED = 3;
-    /** Sentences of a summary. */
+    /** The maximum number of sentences in a summary. */
     private static final int BRIEF = 3;
 
     private final Messages texts;
@@ -35,7 +35,7 @@ public final class IncidentWords {
      */
     public record Line(long timeMicros, String text) {}
 
-    /** @param zone in which times are told */
+    /** @param zone the time zone for dates and times */
     public IncidentWords(Locale language, ZoneId zone) {
         texts = Messages.of(IncidentWords.class, "Incident", language);
         quantities = new Quantities(language);
@@ -60,7 +60,7 @@ public final class IncidentWords {
                 .collect(Collectors.joining(texts.get("between")));
     }
 
-    /** Such as "orders has an outage." */
+    /** The title of a notification, such as "orders has an outage." */
     public String title(Notification news) {
         String key = switch (news.kind()) {
             case TEST -> "TEST";
@@ -83,22 +83,22 @@ public final class IncidentWords {
         return texts.get("undelivered." + way, reason);
     }
 
-    /** Such as "Outage". */
+    /** The name of a health state, such as "Outage". */
     public String state(HealthState state) {
         return new FindingWords(texts.locale(), NodeId::shortForm, MAX_LISTED).name(state);
     }
 
-    /** Such as "01:54:16". */
+    /** Formats a time of day, such as "01:54:16". */
     public String time(long micros) {
         return format("time", micros);
     }
 
-    /** Such as "2026-12-25 01:54:16". */
+    /** Formats a date and time, such as "2026-12-25 01:54:16". */
     public String dateAndTime(long micros) {
         return format("dateAndTime", micros);
     }
 
-    /** Such as "7.9 s". */
+    /** Formats a duration, such as "7.9 s". */
     public String duration(long micros) {
         return quantities.duration(micros / MICROS_PER_MILLI);
     }
@@ -128,7 +128,7 @@ public final class IncidentWords {
         };
     }
 
-    /** What is over is told with its duration and its end. The end of an incident that was not watched to its end is unknown. */
+    /** The sentence for a lasting fact, with its duration and end if it is over. The end is unknown if the incident was not watched to its end. */
     private String span(String key, Incident incident, IncidentFact.Lasting fact, String subject) {
         if (fact.untilMicros().isEmpty()) {
             return texts.get(key + (incident.endMicros().isEmpty() ? ".now" : ".open"), subject);

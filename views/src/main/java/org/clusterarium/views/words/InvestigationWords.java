@@ -24,14 +24,14 @@ import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** What an investigation of all nodes has found, in words: the answer first. */
+/** Formats the results of queries to all nodes (slow log, clients, configuration, latency) as summaries and table cells. */
 public final class InvestigationWords {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
     private static final int MICROS_PER_MILLI = 1_000;
     /** Servers need up to 5 µs to describe a client. */
     private static final int CLIENTS_PER_MILLI = 200;
-    /** More addresses say less than their number. */
+    /** With more nodes than this, their number is shown instead of their addresses. */
     private static final int MAX_NODES = 2;
 
     private static final Pattern SIZE_OPTION = Pattern.compile(
@@ -41,10 +41,10 @@ public final class InvestigationWords {
     private final Quantities quantities;
 
     /**
-     * A page in short.
+     * The summary of a page.
      *
      * @param answer the most important finding
-     * @param detail what it is taken from
+     * @param detail the data that it is based on
      */
     public record Summary(String answer, String detail) {}
 
@@ -64,7 +64,7 @@ public final class InvestigationWords {
         return texts.has(key) ? texts.get(key) : column.name();
     }
 
-    /** A cell of a row for people. An option that counts bytes also gets its size in KiB or MiB. */
+    /** Formats a cell of a row for display. An option that counts bytes also gets its size in KiB or MiB. */
     public String cell(Table table, List<Object> row, int at) {
         Table.Column column = table.columns().get(at);
         String text = cell(column, row.get(at));
@@ -74,7 +74,7 @@ public final class InvestigationWords {
         return isSize ? quantities.bytes(Long.parseLong(text)) + " (" + text + ")" : text;
     }
 
-    /** A cell for people. */
+    /** Formats a cell for display, in its column's unit. */
     public String cell(Table.Column column, Object cell) {
         if (!(cell instanceof Number number)) {
             return text(column.name(), cell.toString());
@@ -103,10 +103,10 @@ public final class InvestigationWords {
     }
 
     /**
-     * The slow log in short.
+     * Summarises the slow log.
      *
      * @param keys {@link KeyPlaces#NONE} if keys may not be seen
-     * @param thresholds in microseconds, of nodes that told; only asked if nothing was slow
+     * @param thresholds the slow log thresholds in microseconds, of the nodes that reported one; only used if nothing was slow
      */
     public Summary slowLog(SlowLog log, KeyPlaces keys, Map<NodeAddress, Long> thresholds) {
         Optional<SlowLog.Culprit> culprit = log.culprit(keys);
@@ -177,7 +177,7 @@ public final class InvestigationWords {
                         texts.get("configuration.each", each, detail));
     }
 
-    /** The rare values, which are more often the wrong ones. */
+    /** Describes an option's less common values, which are more often the wrong ones. */
     private String difference(ConfigurationComparison.Option option) {
         return option.nodes().entrySet().stream()
                 .skip(1)
@@ -191,14 +191,14 @@ public final class InvestigationWords {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The summary, which says so if it is not of all nodes. */
+    /** Returns the summary, with a note if not all nodes replied. */
     public Summary partly(Summary summary, int answered, int all) {
         return answered == all
                 ? summary
                 : new Summary(texts.get("partly", answered, all, summary.answer()), summary.detail());
     }
 
-    /** Which nodes did not tell everything, why, and the way out; a line each. */
+    /** Explains which nodes gave incomplete replies, why, and the remedy; one line each. */
     public List<String> missing(Participation participation) {
         List<String> missing = new ArrayList<>();
         participation

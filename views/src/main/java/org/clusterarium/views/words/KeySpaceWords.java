@@ -12,7 +12,7 @@ import org.clusterarium.model.keyspace.LargeKey;
 import org.clusterarium.model.keyspace.PrefixNode;
 import org.clusterarium.model.keyspace.ReadingProgress;
 
-/** What takes the memory of servers, in words. */
+/** Formats the results of a key space analysis: which keys, prefixes and slots use the servers' memory. */
 public final class KeySpaceWords {
     private final Messages texts;
     private final Quantities quantities;
@@ -22,7 +22,7 @@ public final class KeySpaceWords {
         quantities = new Quantities(language);
     }
 
-    /** Where the figures are from. */
+    /** The total keys and bytes, and the sources that they were read from. */
     public String detail(KeyInventory keys) {
         return texts.get(
                 "detail",
@@ -64,12 +64,12 @@ public final class KeySpaceWords {
                 .orElseGet(() -> texts.get("grown.nothing"));
     }
 
-    /** As users write it to find such keys. */
+    /** The glob pattern that matches the keys with a prefix. */
     private static String pattern(String prefix) {
         return prefix + "*";
     }
 
-    /** What could not be read. */
+    /** One line for each source that could not be read completely. */
     public List<String> gaps(KeyInventory keys) {
         return keys.sources().stream()
                 .filter(source -> !source.isWhole())
@@ -77,7 +77,7 @@ public final class KeySpaceWords {
                 .toList();
     }
 
-    /** Where the reading is. */
+    /** The progress of the analysis: the current source and the bytes read. */
     public String progress(ReadingProgress.Place place) {
         return texts.get("reading", place.source(), place.number(), place.of(), quantities.bytes(place.bytes()));
     }
@@ -98,7 +98,7 @@ public final class KeySpaceWords {
         return texts.get("amount", quantities.bytes(node.bytes()), node.keys());
     }
 
-    /** All that a rectangle stands for. */
+    /** The full description of a prefix's rectangle: its pattern, keys, bytes and share of its parent. */
     public String prefix(PrefixNode node, PrefixNode in) {
         return texts.get(
                 "prefix",

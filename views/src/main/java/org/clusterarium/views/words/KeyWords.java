@@ -13,7 +13,7 @@ import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
 
-/** What is known of a single key, and what was done with it, in words. */
+/** Formats the details of a single key, the changes made to it, and the results of key searches. */
 public final class KeyWords {
     private final Messages texts;
     private final Quantities quantities;
@@ -23,7 +23,7 @@ public final class KeyWords {
         this.quantities = new Quantities(language);
     }
 
-    /** Each fact by its name, the most important one first. If there is no such key, only where it would be. */
+    /** A key's facts by their labels, the most important first. For a key that does not exist, only the slot or node where it would be. */
     public Map<String, String> facts(KeyDetails details) {
         Map<String, String> rows = new LinkedHashMap<>();
         details.facts().ifPresent(facts -> {
@@ -47,14 +47,14 @@ public final class KeyWords {
         return rows;
     }
 
-    /** Such as "in 3 min", or "never". */
+    /** A key's expiry as text, such as "in 3 min" or "never". */
     public String expiry(KeyDetails.Facts facts) {
         return facts.ttlMillis().isEmpty()
                 ? texts.get("expires.never")
                 : texts.get("expires.in", quantities.duration(facts.ttlMillis().getAsLong()));
     }
 
-    /** Such as "1,200 keys". */
+    /** A number of keys as text, such as "1,200 keys". */
     public String keys(long count) {
         return texts.get("keys", count);
     }
@@ -70,7 +70,7 @@ public final class KeyWords {
         return texts.get("missing", details.key().name(), details.node().hostAndPort());
     }
 
-    /** The heading of the first elements, with what they are made of if it is the same for all. */
+    /** The heading of a key's first elements, with their format if it is the same for all. */
     public String first(KeyType type, KeyContent content) {
         List<List<KeyContent.Form>> forms = content.elements().stream()
                 .map(element -> element.value().forms())
@@ -82,7 +82,7 @@ public final class KeyWords {
                 : texts.get("first.as", heading, forms(forms.getFirst()));
     }
 
-    /** The inner form is what people look for. */
+    /** Describes nested formats, naming the innermost first because that is what users look for. */
     private String forms(List<KeyContent.Form> forms) {
         return forms.stream()
                 .map(form -> texts.get("form." + form))
@@ -90,7 +90,7 @@ public final class KeyWords {
                 .orElse("");
     }
 
-    /** Why nothing is shown, or not all of it; empty if all is well. */
+    /** Explains why a key's content is missing or truncated; "" if it is complete. */
     public String gap(KeyType type, KeyContent content) {
         if (content.elements().isEmpty()) {
             return texts.get(type == KeyType.MODULE ? "unread.MODULE" : "unread");
@@ -110,7 +110,7 @@ public final class KeyWords {
                         .toArray());
     }
 
-    /** A change as an order, without a full stop, such as "Delete cart:1". */
+    /** A change in the imperative, without a full stop, such as "Delete cart:1". */
     public String action(KeyId key, KeyChange change) {
         return switch (change) {
             case KeyChange.Expire expire -> texts.get("action.expire", key.name());
@@ -142,10 +142,10 @@ public final class KeyWords {
     }
 
     /**
-     * What a search has found.
+     * Summarises the result of a key search.
      *
-     * @param seen keys that were looked at
-     * @param isWhole whether it looked at all keys, or found as many as were wanted
+     * @param seen the number of keys that were scanned
+     * @param isWhole whether it scanned all keys, or found as many as were wanted
      */
     public InvestigationWords.Summary found(KeySearch search, int found, long seen, long all, boolean isWhole) {
         String answer = found < search.most()

@@ -2,7 +2,7 @@ package org.clusterarium.views.words;
 
 import org.clusterarium.model.text.OperatingSystem;
 
-/** Chooses the keys of the system. */
+/** Chooses keyboard shortcuts for the operating system. */
 public final class Keys {
     /** If this system property is {@code true}, windows are built as for a Mac on any system. For tests. */
     public static final String MAC_PROPERTY = "clusterarium.mac";
@@ -13,7 +13,7 @@ public final class Keys {
         return Boolean.getBoolean(MAC_PROPERTY) || OperatingSystem.of(System.getProperties()) == OperatingSystem.MACOS;
     }
 
-    /** Returns the key for this system, where macOS has taken the usual one for itself. */
+    /** Returns the shortcut for this system. Use it where macOS reserves the usual one. */
     public static String choose(String usual, String onMac) {
         return isMac() ? onMac : usual;
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.serverlog.LogGap;
 
-/** What server logs do not tell, in words. */
+/** Describes the gaps in a set of server logs, such as missing logs, unknown slots or skewed clocks. */
 public final class LogGapWords {
     private static final int MAX_NAMED = 5;
 
@@ -13,7 +13,7 @@ public final class LogGapWords {
     private final Quantities quantities;
     private final ZoneId zone;
 
-    /** @param zone in which times without one were read */
+    /** @param zone the time zone that was assumed for timestamps without one */
     public LogGapWords(Locale language, ZoneId zone) {
         messages = Messages.of(LogGapWords.class, "LogGap", language);
         quantities = new Quantities(language);

@@ -5,9 +5,8 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 
 /**
- * Texts of one view package in the language of the window. A package {@code topology} keeps them beside its view in
- * {@code Topology.properties} (English) and {@code Topology_zh_CN.properties} (Simplified Chinese), in UTF-8. Any other language gets English,
- * in every language of the system.
+ * Texts of one view package in the language of the window. A package {@code topology} keeps them beside its view in {@code Topology.properties} (English) and
+ * {@code Topology_zh_CN.properties} (Simplified Chinese), in UTF-8. Any other language gets English, regardless of the system's language.
  */
 public final class Messages {
     private final ResourceBundle bundle;
@@ -30,8 +29,8 @@ public final class Messages {
     }
 
     /**
-     * English has no suffix of its own and is asked for as the root: a lookup of a language without a bundle would otherwise end in that
-     * of the system before it reaches the root, and a named module cannot turn that off.
+     * The locale of the bundle to load. English is requested as the root locale. Otherwise the lookup would fall back to the system's language first, which a named
+     * module cannot turn off.
      */
     private static Locale bundleFor(Locale locale) {
         return locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? Locale.SIMPLIFIED_CHINESE : Locale.ROOT;

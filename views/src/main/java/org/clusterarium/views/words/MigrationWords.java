@@ -20,7 +20,7 @@ public final class MigrationWords {
         this.quantities = new Quantities(locale);
     }
 
-    /** What happens, and what helps. */
+    /** Describes a notice: the problem and its remedy. */
     public String of(Notice notice) {
         boolean hasBytes = Set.of(Notice.Kind.LOW_MEMORY, Notice.Kind.SHORT_BACKLOG, Notice.Kind.VALUE_TOO_LARGE)
                 .contains(notice.kind());
@@ -83,7 +83,7 @@ public final class MigrationWords {
         return lines;
     }
 
-    /** What it is doing, in one or two sentences. */
+    /** Describes the migration's current phase in one or two sentences. */
     public String state(MigrationStatus status) {
         return texts.get(
                 "phase." + status.phase(),
@@ -97,7 +97,7 @@ public final class MigrationWords {
                 status.switches() % 2);
     }
 
-    /** After a switch. */
+    /** The message after a switch, with the length of the pause. */
     public String switched(MigrationStatus status) {
         return texts.get("switched", status.from(), status.pauseMillis().orElse(0));
     }

@@ -18,12 +18,12 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * Short names of nodes for a screen. Nodes of a lab have {@link LabNames} from their first role on. Others: number of the host and port, e.g. {@code 01:6382}; the whole host name where it does not end in
- * digits. A host that has no name but an address is named in full, and left out where it is the only one. Nodes that a snapshot does not
- * know are named by the start of their id.
+ * Short names of nodes for a screen. Nodes of a lab have {@link LabNames} from their first role on. Other nodes are named by the host's number and the port, e.g.
+ * {@code 01:6382}; the whole host name where it does not end in digits. A host that has no name but an address is named in full, and left out where it is the only
+ * one. Nodes that a snapshot does not know are named by the start of their id.
  */
 public final class NodeNames {
-    /** Letters of the name of a host. */
+    /** The maximum length of a host name, in characters. */
     private static final int LONGEST = 24;
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
@@ -159,7 +159,7 @@ public final class NodeNames {
         return cut(start == hostName.length() ? hostName : hostName.substring(start));
     }
 
-    /** The name of a host where there is little room: of long ones the beginning and the end, by which hosts differ. */
+    /** Shortens a long host name by cutting out its middle, because hosts differ at the beginning and the end. */
     public static String cut(String hostName) {
         return hostName.length() <= LONGEST
                 ? hostName

@@ -34,7 +34,7 @@ public final class PlanWords {
     private final ReasonWords reasons;
     private final FindingWords findings;
 
-    /** @param names what nodes are called */
+    /** @param names returns a node's display name */
     public PlanWords(Locale language, Function<NodeId, String> names) {
         this.texts = Messages.of(PlanWords.class, "Plan", language);
         this.quantities = new Quantities(language);
@@ -43,7 +43,7 @@ public final class PlanWords {
         this.findings = new FindingWords(language, names, ReasonWords.MAX_RANGES);
     }
 
-    /** Words for a terminal: nodes by their addresses. */
+    /** A formatter for a terminal, which names nodes by their addresses. */
     public static PlanWords ofAddresses(ClusterTopology topology, Locale language) {
         return new PlanWords(
                 language, id -> topology.node(id).map(ClusterNode::name).orElseGet(id::shortForm));
@@ -66,7 +66,7 @@ public final class PlanWords {
         return texts.get("step." + WireNames.of(step) + variant(step), arguments(step));
     }
 
-    /** Why a plan moves these slots, in one sentence without a full stop; empty where no load is shared. */
+    /** Why a plan moves these slots, in one sentence without a full stop; empty if the plan does not balance load. */
     public Optional<String> why(Plan plan, SlotMove move) {
         return plan.balance().flatMap(balance -> balance.reason(move).map(reason -> why(balance, reason)));
     }
@@ -83,7 +83,7 @@ public final class PlanWords {
                 source.map(load -> balance.percent(load.share())).orElse(0));
     }
 
-    /** What part of the shared load a master has before and after, as "52 % → 34 % of the traffic"; empty if slots are all that is shared. */
+    /** A master's share of the load before and after a plan, as "52 % → 34 % of the traffic"; empty if the plan balances only slots. */
     public Optional<String> load(Plan plan, NodeId master) {
         return plan.balance()
                 .filter(balance -> balance.measure() != Measure.SLOTS)
@@ -94,7 +94,7 @@ public final class PlanWords {
                                 balance.percent(load.after()))));
     }
 
-    /** Where a step reads differently for one of its values. */
+    /** The suffix of the message key, for steps whose text depends on one of their values. */
     private static String variant(PlanStep step) {
         return switch (step) {
             case PlanStep.Failover failover -> "." + failover.mode();
@@ -111,7 +111,7 @@ public final class PlanWords {
         };
     }
 
-    /** What the step names: slots first, then the rest in the order of its record. */
+    /** The arguments of a step's message: slots first, then the rest in the order of its record. */
     private Object[] arguments(PlanStep step) {
         return switch (step) {
             case PlanStep.MoveSlots(SlotMove(var source, var target, var slots)) -> of(slots, source, target);
@@ -207,12 +207,12 @@ public final class PlanWords {
         return reasons.of(reason);
     }
 
-    /** How bad it may become, in a word. */
+    /** The name of a risk level. */
     public String level(Risk.Level level) {
         return texts.get("level." + level.name());
     }
 
-    /** Number and ranges, the ranges cut where there are many. */
+    /** Formats slots as their count and ranges; a long list of ranges is truncated. */
     public String slots(SlotSet slots) {
         return reasons.slots(slots);
     }

@@ -4,7 +4,7 @@ import java.text.NumberFormat;
 import java.util.Locale;
 import org.clusterarium.model.preview.MoveRates.Estimate;
 
-/** Numbers as people read them, in the language of the window. */
+/** Formats counts, sizes and durations for display, in the window's language. */
 public final class Quantities {
     /** Stands for a figure that is not known. */
     public static final String UNKNOWN = "–";
@@ -20,12 +20,12 @@ public final class Quantities {
         whole = NumberFormat.getIntegerInstance(locale);
     }
 
-    /** With the grouping of the language, e.g. {@code 41,238}. */
+    /** Formats a count with the language's digit grouping, e.g. {@code 41,238}. */
     public String count(long value) {
         return whole.format(value);
     }
 
-    /** Rounded; a dash for what is not known. */
+    /** Formats a rounded count; a dash for NaN. */
     public String count(double value) {
         return Double.isNaN(value) ? UNKNOWN : count(Math.round(value));
     }
@@ -40,14 +40,14 @@ public final class Quantities {
         return String.format(locale, Math.abs(scaled) < 10 ? "%.1f" : "%,.0f", scaled) + (size < 1_000_000 ? "k" : "M");
     }
 
-    /** In the largest unit that keeps it at or above one, e.g. {@code 1.4 MiB}. */
+    /** Formats a size in the largest fitting binary unit, e.g. {@code 1.4 MiB}. */
     public String bytes(long bytes) {
         if (Math.abs(bytes) < KIB) {
             return bytes + " B";
         }
         double value = bytes;
         int unit = -1;
-        // four digits say less than the next unit
+        // prefer the next unit to four digits
         while (Math.abs(value) >= 1_000 && unit < UNITS.length - 1) {
             value /= KIB;
             unit++;
@@ -82,7 +82,7 @@ public final class Quantities {
         return String.format(locale, "%.2f s", micros / 1_000_000.0);
     }
 
-    /** Seconds with one decimal, for figures that run, e.g. {@code 4.2 s}. */
+    /** Seconds with one decimal, for values that keep changing, e.g. {@code 4.2 s}. */
     public String roughSeconds(long micros) {
         return String.format(locale, "%.1f s", micros / 1_000_000.0);
     }
@@ -97,7 +97,7 @@ public final class Quantities {
         return micros < 1_000 ? micros + " µs" : millis(micros);
     }
 
-    /** One decimal, e.g. {@code 118.4}. */
+    /** Formats a rate with one decimal, e.g. {@code 118.4}. */
     public String rate(double perSecond) {
         return Double.isNaN(perSecond) ? count(perSecond) : String.format(locale, "%,.1f", perSecond);
     }
@@ -108,7 +108,7 @@ public final class Quantities {
         if (!time.isRange()) {
             return most;
         }
-        // tenths would pretend to know more
+        // whole seconds: tenths would suggest more precision than an estimate has
         String least =
                 time.leastMillis() < 9_950 ? Math.round(time.leastMillis() / 1e3) + " s" : duration(time.leastMillis());
         int unit = least.lastIndexOf(' ');
@@ -119,7 +119,7 @@ public final class Quantities {
     public String duration(long millis) {
         double seconds = millis / 1_000.0;
         if (seconds < 0.05) {
-            // nothing takes no time
+            // never show 0.0 s
             return String.format(locale, "< %.1f s", 0.1);
         }
         if (seconds < 9.95) {

@@ -10,16 +10,16 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Reasons of the model, and the facts in them, in the words of a language. Needs no toolkit. */
+/** Translates the model's {@link Reason}s and their arguments into a language. Needs no UI toolkit. */
 public final class ReasonWords {
-    /** More ranges of slots are not listed. */
+    /** The maximum number of slot ranges that are listed. */
     public static final int MAX_RANGES = 3;
 
     private final Messages texts;
     private final Quantities quantities;
     private final Function<NodeId, String> names;
 
-    /** @param names what nodes are called */
+    /** @param names returns a node's display name */
     public ReasonWords(Locale language, Function<NodeId, String> names) {
         this.texts = Messages.of(ReasonWords.class, "Reason", language);
         this.quantities = new Quantities(language);
@@ -38,7 +38,7 @@ public final class ReasonWords {
         return of(Reason.of(failure));
     }
 
-    /** Number and ranges, the ranges cut where there are many. */
+    /** Formats slots as their count and ranges; a long list of ranges is truncated. */
     public String slots(SlotSet slots) {
         if (slots.size() == 1) {
             return texts.get("slots.one", slots.toString().replaceAll("[^0-9]", ""));
@@ -54,7 +54,7 @@ public final class ReasonWords {
                 "slots.many", quantities.count(slots.size()), listed + (ranges.size() > MAX_RANGES ? ", …" : ""));
     }
 
-    /** Facts as sentences name them: nodes by name, slots and numbers counted. */
+    /** Formats message arguments: nodes by name, slots as count and ranges, and numbers with digit grouping. */
     public Object[] facts(Object... facts) {
         Object[] words = new Object[facts.length];
         for (int i = 0; i < facts.length; i++) {

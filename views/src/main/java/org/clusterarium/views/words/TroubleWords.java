@@ -27,7 +27,7 @@ public final class TroubleWords {
         return texts.get("remedy." + kind.name());
     }
 
-    /** Both in one paragraph, and what the system said where that may help. */
+    /** The problem and its remedy in one paragraph, with the underlying error message if there is one. */
     public String whole(Trouble trouble) {
         String said = trouble.detail().isBlank() ? "" : " (" + trouble.detail() + ")";
         return what(trouble) + said + " " + remedy(trouble.kind());

@@ -2,15 +2,15 @@ package org.clusterarium.views.words;
 
 import java.util.regex.Pattern;
 
-/** Addresses in running text. */
+/** Keeps {@code host:port} addresses on one line in wrapped text. */
 public final class WrappedAddresses {
     private static final Pattern BEFORE_PORT = Pattern.compile("(?<=\\w:)(?=\\d)");
-    /** Java breaks lines at a word joiner (U+2060), but not here. */
+    /** A zero-width no-break space. The word joiner (U+2060) does not work, because Java breaks lines at it. */
     private static final String NO_BREAK = "\uFEFF";
 
     private WrappedAddresses() {}
 
-    /** The text for a label of several lines, which then do not end between a host and its port. */
+    /** Returns the text with a no-break character between each host and its port. */
     public static String unbroken(String text) {
         return BEFORE_PORT.matcher(text).replaceAll(NO_BREAK);
     }

@@ -67,7 +67,11 @@ public abstract class BaseCommand implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** @throws ParameterException if what was typed cannot be read, or is out of its range */
+    /**
+     * Returns the value that the supplier parses from the user's input.
+     *
+     * @throws ParameterException if the input is invalid or out of range
+     */
     protected final <T> T checked(Supplier<T> typed) {
         try {
             return typed.get();

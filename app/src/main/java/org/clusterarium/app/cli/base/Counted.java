@@ -1,6 +1,6 @@
 package org.clusterarium.app.cli.base;
 
-/** Numbers of things in the English of the command line. */
+/** Formats a number with an English noun in singular or plural. */
 public final class Counted {
     private Counted() {}
 

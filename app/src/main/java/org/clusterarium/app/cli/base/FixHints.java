@@ -10,9 +10,9 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
 
-/** Names the option of {@code cluster fix} that lets a repair give something up. */
+/** Hints that name the command or {@code cluster fix} option for a problem whose repair needs the user's decision, for example because it loses data. */
 public final class FixHints {
-    /** Comes first: nothing is lost by it. */
+    /** Advice that comes first, because following it loses no data. */
     private static final String ELSEWHERE =
             "If it runs at another address now, name that address too: cluster fix HOST:PORT OTHER-HOST:PORT. ";
 
@@ -34,7 +34,11 @@ public final class FixHints {
 
     private FixHints() {}
 
-    /** @param all what was found besides */
+    /**
+     * Returns the hint for a finding, if there is one.
+     *
+     * @param all all findings of the check
+     */
     public static Optional<String> of(Finding finding, List<Finding> all) {
         return switch (finding) {
             case MembershipFinding.NoMajority f -> Optional.of(TAKE_OVER);

@@ -33,7 +33,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The answer of {@code cluster check} and {@code sentinel check}: findings, the worst first, with what helps, then the state. */
+/** The output of {@code cluster check} and {@code sentinel check}: the findings with advice, the worst first, then the health state. */
 public final class HealthReport {
     /** Exit code of a check that failed itself: the state is unknown. */
     public static final int UNKNOWN = 3;
@@ -50,7 +50,7 @@ public final class HealthReport {
     private final FindingWords words;
     private List<Finding> earlier = List.of();
 
-    /** @param troubles of servers that did not answer */
+    /** @param troubles errors of servers that did not answer */
     private HealthReport(Health health, List<Trouble> troubles, FindingWords words) {
         this.health = health;
         this.troubles = troubles;
@@ -58,9 +58,11 @@ public final class HealthReport {
     }
 
     /**
-     * @param servers by which the addresses of servers that are down are known
-     * @param routes where they are reached, as the troubles name them
-     * @param allowance what the user has accepted
+     * Builds the report. Connection errors of servers that a finding already reports as down are left out.
+     *
+     * @param servers topology that gives the addresses of servers that are down
+     * @param routes maps announced addresses to the reachable ones, which the troubles use
+     * @param allowance the risks that the user has accepted
      */
     public static HealthReport of(
             List<Finding> findings,
@@ -83,7 +85,7 @@ public final class HealthReport {
         return new HealthReport(Health.of(findings, circumstances), untold, words);
     }
 
-    /** Adds the findings of an earlier survey: only what has got better since may be left to itself. */
+    /** Adds the findings of an earlier survey. The report advises waiting only for findings that have improved since then. */
     public HealthReport after(List<Finding> found) {
         earlier = List.copyOf(found);
         return this;
@@ -94,10 +96,10 @@ public final class HealthReport {
     }
 
     /**
-     * Prints the most serious finding first and the state last: both ends of a long output are seen.
+     * Prints the most serious finding first and the state last, because users see both ends of a long output.
      *
-     * @param details prints what the deployment is like
-     * @param healthy what to print for a deployment in which all is well
+     * @param details prints the description of the deployment
+     * @param healthy the last line for a healthy deployment
      */
     public void print(Console console, Runnable details, String healthy) {
         Map<Boolean, List<Finding>> byOutage = health.findings().stream()
@@ -121,12 +123,12 @@ public final class HealthReport {
         return health.findings().stream().anyMatch(finding -> finding.remedy() == Finding.Remedy.FIX);
     }
 
-    /** @param told advice that was printed; grows */
+    /** @param told advice that was already printed; this method adds to it */
     private void print(Console console, List<Finding> findings, Set<String> told) {
         words.together(findings).forEach((alike, what) -> {
             Finding finding = alike.get(0);
             console.println(mark(finding.state()) + what + ".");
-            // what follows from a damage does not pass before that is repaired
+            // no advice if cluster fix repairs it, or if waiting will not help until that repair is done
             boolean isTold =
                     finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
             String help = words.help(finding, Progress.isImproving(finding, earlier))
@@ -147,7 +149,11 @@ public final class HealthReport {
         };
     }
 
-    /** @param slots what a finding says about slots */
+    /**
+     * Returns the report for JSON output.
+     *
+     * @param slots gives the slot details of a finding
+     */
     public Document document(Function<Finding, SlotDetails> slots) {
         return new Document(
                 exitCode() == 0,
@@ -185,7 +191,7 @@ public final class HealthReport {
 
     public record SlotSetDetails(Optional<SlotSet> slots) implements SlotDetails {}
 
-    /** Risks that a check shall not count. */
+    /** The {@code --accept} option: kinds of risks that a check ignores. */
     public static final class AcceptedRisks {
         @Option(
                 names = "--accept",

@@ -3,7 +3,7 @@ package org.clusterarium.app.cli.base;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** One of these options is needed if a file would name real hosts. */
+/** The options {@code --replace-names} and {@code --keep-names}. One of them is required if a saved file would name real hosts. */
 public final class NameChoice {
     @Option(names = "--replace-names", description = "Call the hosts host01, host02 … and give them other addresses.")
     private boolean replaces;

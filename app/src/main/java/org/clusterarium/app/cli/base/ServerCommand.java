@@ -126,7 +126,7 @@ public abstract class ServerCommand extends BaseCommand {
             })
     private List<String> addresses = new ArrayList<>();
 
-    /** {@code -h} is the host here. */
+    /** Only {@code --help} shows the help, because {@code -h} is the host here. */
     @SuppressWarnings("UnusedVariable") // picocli acts on it
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     private boolean help;
@@ -191,14 +191,14 @@ public abstract class ServerCommand extends BaseCommand {
         }
     }
 
-    /** Whether an option says how to reach the servers. */
+    /** Whether the option is a connection option declared in this class. */
     public static boolean isOneOf(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && field.getDeclaringClass() == ServerCommand.class
                 && !option.usageHelp();
     }
 
-    /** Empty if neither a node nor a saved connection is named. */
+    /** Returns the connection request, or empty if the user named neither a node nor a saved connection. */
     protected final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
         return texts.isEmpty() && !isNamed() ? Optional.empty() : Optional.of(request(texts));
     }
@@ -265,7 +265,7 @@ public abstract class ServerCommand extends BaseCommand {
         return addresses.get(0);
     }
 
-    /** The server to ask first where the last word names a node: an address that stands alone is asked itself. */
+    /** Returns the seed addresses of a command whose last word names a node: the words before it, or that node's address if no other is given. */
     protected final List<String> besidesNode(List<String> words) {
         boolean isAlone = words.size() == 1 && !isNamed() && words.get(0).contains(":");
         return isAlone ? words : beforeLast(words);
@@ -286,10 +286,10 @@ public abstract class ServerCommand extends BaseCommand {
     }
 
     /**
-     * An SSH server.
+     * Parses the address of an SSH server.
      *
-     * @param where it was typed
-     * @param login with the user
+     * @param where the place where it was typed, for the error message
+     * @param login USER@HOST[:PORT]
      */
     protected final SshSettings ssh(String where, String login) {
         int at = login.lastIndexOf('@');
@@ -324,7 +324,7 @@ public abstract class ServerCommand extends BaseCommand {
         public List<String> all = new ArrayList<>();
     }
 
-    /** The typed name without which production is not changed. */
+    /** The {@code --confirm} option: the user must type the connection's name to change a production deployment. */
     public static final class Confirmation {
         @Option(
                 names = "--confirm",

@@ -32,9 +32,9 @@ public final class SourceLogin {
     private @Nullable String refused;
 
     /**
-     * The server with this login.
+     * Returns the source server with this login.
      *
-     * @param address empty if only the plan tells
+     * @param address empty if the address comes from the plan
      * @throws CommandLine.ParameterException if a password is an argument
      */
     public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** Writes an answer and its table. Its options say how the table is sorted, filtered and written. */
 public final class TableReport {
-    /** Longer cells push the rest of their row to the right. */
+    /** Maximum column width. Longer cells push the rest of their row to the right. */
     private static final int WIDEST = 40;
 
     @Option(names = "--sort", paramLabel = "COLUMN", defaultValue = "", description = "Sort by this column of --csv.")
@@ -35,7 +35,11 @@ public final class TableReport {
         }
     }
 
-    /** @param notes what is missing or worth knowing besides */
+    /**
+     * Prints the summary and the sorted, filtered table as text, CSV or JSON.
+     *
+     * @param notes remarks, for example about missing data
+     */
     public void tell(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
         Table sorted = sort.isEmpty() ? whole : whole.sortedBy(sort);
         Table table = filter.isEmpty() ? sorted : sorted.matching(filter);
@@ -68,7 +72,7 @@ public final class TableReport {
         return rows;
     }
 
-    /** Leaves out empty columns. */
+    /** Prints the table as text, without its empty columns. */
     private static void print(Console console, Table table) {
         InvestigationWords words = new InvestigationWords(Locale.ENGLISH);
         int[] columns = IntStream.range(0, table.columns().size())

@@ -36,7 +36,7 @@ public final class Terminal {
         return allowsColours(SYSTEM, System.getenv()) && isTerminal(1);
     }
 
-    /** <a href="https://no-color.org">NO_COLOR</a> turns them off. */
+    /** Whether the environment variables allow colours. <a href="https://no-color.org">NO_COLOR</a> turns them off. */
     static boolean allowsColours(OperatingSystem system, Map<String, String> environment) {
         boolean isModern =
                 system == OperatingSystem.WINDOWS && MODERN_ON_WINDOWS.stream().anyMatch(environment::containsKey);
@@ -53,7 +53,7 @@ public final class Terminal {
                 return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty");
             }
         } catch (IOException withoutProc) {
-            // Java knows it too
+            // fall back to System.console()
         }
         java.io.Console console = System.console();
         return console != null && console.isTerminal();
@@ -72,7 +72,7 @@ public final class Terminal {
                 new PrintWriter(stream, true, charset), text -> fitted(text, charset.newEncoder()));
     }
 
-    /** Java would write a question mark for each letter that the charset lacks, and different keys would look the same. */
+    /** Replaces characters that the charset lacks. Java would write a question mark for each, and different keys would look the same. */
     private static String fitted(String text, CharsetEncoder charset) {
         return text.codePoints()
                 .mapToObj(Character::toString)
@@ -80,7 +80,7 @@ public final class Terminal {
                 .collect(Collectors.joining());
     }
 
-    /** Its bytes in UTF-8, as redis-cli shows them. */
+    /** Returns the UTF-8 bytes of the character as hex escapes, as redis-cli shows them. */
     private static String escaped(String letter) {
         return HexFormat.of().withPrefix("\\x").formatHex(letter.getBytes(StandardCharsets.UTF_8));
     }

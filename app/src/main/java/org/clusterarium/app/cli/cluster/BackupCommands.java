@@ -53,7 +53,7 @@ public final class BackupCommands {
             return cluster.with(BackupPlanner.plan(cluster.picture(), fromReplicas));
         }
 
-        /** A backup changes nothing. */
+        /** Needs no confirmation, because a backup changes nothing. */
         @Override
         protected boolean isConfirmed() {
             return true;

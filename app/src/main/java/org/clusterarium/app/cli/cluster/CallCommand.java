@@ -126,7 +126,7 @@ public final class CallCommand extends ServerCommand {
         return self.isEmpty() || all.contains(self.get().id());
     }
 
-    /** After its first word everything belongs to the command, also words that look like options. */
+    /** Passes everything from the command name on to the server, including words that look like options. */
     static final class WholeCommand implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> arguments, CommandSpec call, ArgSpec words, Map<String, Object> info) {
@@ -146,7 +146,7 @@ public final class CallCommand extends ServerCommand {
         }
     }
 
-    /** No command has a colon in its name. */
+    /** Whether the word is a node address: no command name contains a colon. */
     private static boolean isNode(String word) {
         return word.indexOf(':') >= 0;
     }

@@ -122,7 +122,7 @@ public final class CheckCommand extends ServerCommand {
 
     private static String healthy(Session session, ClusterTopology topology) {
         if (!topology.has(Capability.SLOTS)) {
-            // a master forgets a replica with its link
+            // a master does not list a replica whose link is down, so some servers may not have been found
             return "All servers that were found answer, and all replicas are linked to their masters.";
         }
         return (Membership.of(session.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
@@ -211,7 +211,7 @@ public final class CheckCommand extends ServerCommand {
             }
         }
 
-        /** A master without slots has no keys, also if it does not answer. */
+        /** Whether the key count of every master with slots is known. A master without slots counts as empty, even if it does not answer. */
         private boolean areCounted() {
             return topology.masters().stream()
                     .filter(master -> !master.slots().isEmpty())
@@ -222,7 +222,7 @@ public final class CheckCommand extends ServerCommand {
             return master.slots().ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
         }
 
-        /** A user who may not read INFO sees no figures. */
+        /** Prints a warning with the ACL command to fix it if the user may not read INFO, and so sees no key counts. */
         private void printDenied(Console console) {
             List<NodeAddress> silent = session.answers().stream()
                     .filter(answer -> answer.info().version().isEmpty())
@@ -240,7 +240,7 @@ public final class CheckCommand extends ServerCommand {
             }
         }
 
-        /** Empty if the node did not tell: INFO may be denied. */
+        /** Returns the node's key count, or empty if the node did not report it, for example because INFO is denied. */
         private OptionalLong keys(ClusterNode node) {
             NodeObservation answer = byId.get(node.id());
             return answer == null || answer.info().version().isEmpty()

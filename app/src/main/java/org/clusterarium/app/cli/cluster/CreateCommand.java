@@ -60,7 +60,7 @@ public final class CreateCommand extends OperationCommand {
         return connect(request, true);
     }
 
-    /** A cluster that was begun and not made must not be in the way of the next try. */
+    /** Clears up after an unfinished {@code cluster create}, so that it does not block the next attempt. */
     private void clearFailedCreate(Session session) throws IOException {
         for (Path path : environment.journals(console::complain).unfinished(session.topology())) {
             if (!JournalFile.isInUse(path)

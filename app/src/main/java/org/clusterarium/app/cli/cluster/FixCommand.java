@@ -62,7 +62,7 @@ public final class FixCommand extends OperationCommand.Throttled {
             description = "Delete keys on wrong nodes, even if the owner of their slot has another value.")
     private boolean deleteDifferingCopies;
 
-    // redis-cli's; here always done
+    // accepted for compatibility with redis-cli; this search is always done
     @Option(names = "--cluster-search-multiple-owners", hidden = true)
     @SuppressWarnings("UnusedVariable")
     private boolean searchMultipleOwners;
@@ -81,7 +81,7 @@ public final class FixCommand extends OperationCommand.Throttled {
     @Override
     protected Session open(ConnectionRequest request) throws IOException {
         Session session = connect(request, true);
-        // a repair takes single nodes back that lost their nodes.conf
+        // accept single nodes outside the cluster: they may have lost their nodes.conf, and the repair adds them again
         if (!session.strangers().stream()
                 .allMatch(stranger -> stranger.shape().has(Capability.BUS)
                         && stranger.view().nodes().size() == 1)) {
@@ -113,7 +113,7 @@ public final class FixCommand extends OperationCommand.Throttled {
                     + FixHints.of(left.what()).map(hint -> " (" + hint + ")").orElse(""));
         }
         List<NodeObservation> strangers = cluster.session().strangers();
-        // the keys of a stranger can be compared only with masters that serve
+        // the keys of a node outside the cluster can be compared only with masters that serve their slots
         if (!plan.plan().isEmpty() && cluster.session().views().stream().anyMatch(NodeView::isLoneOwner)) {
             notes.add(
                     "A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");

@@ -98,7 +98,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
         return cluster.with(ImportPlanner.plan(cluster.picture(), source, databases, copy, replace), notes);
     }
 
-    /** Servers that do not tell how many databases they have are trusted. */
+    /** Refuses a database number that the source does not have. Skips the check if the source does not report its number of databases. */
     private static void requireDatabase(Surveyed cluster, NodeAddress source, int database) {
         NodeReply told = cluster.session().ask(source, "CONFIG", "GET", "databases");
         told.parameter().filter(number -> database >= number).ifPresent(number -> {

@@ -78,7 +78,7 @@ public abstract class InvestigationCommand extends ServerCommand {
                 new NodeInvestigator.Access(session.gateway(), session.secrets()), session.addresses());
     }
 
-    /** Which nodes are not in the table, why, and the way out. */
+    /** Returns notes on which nodes are missing from the table, why, and how to include them. */
     private static List<String> missing(Session session, Participation nodes) {
         List<String> missing = new ArrayList<>(
                 session.troubles().stream().map(TroubleWords::inEnglish).toList());
@@ -109,7 +109,7 @@ public abstract class InvestigationCommand extends ServerCommand {
         @Option(names = "--minutes", paramLabel = "NUMBER", description = "Only commands of the last minutes.")
         private @Nullable Integer minutes;
 
-        /** What a user may see of the arguments of others. */
+        /** Which arguments of slow commands are shown: only keys, or values too. */
         enum Shown {
             KEYS,
             VALUES

@@ -44,7 +44,7 @@ public final class NodeCommands {
     /** {@code cluster add-node}. */
     @Command(name = "add-node", description = "Adds an empty server as a master or a replica.")
     public static final class Add extends OperationCommand.Throttled {
-        /** What a replica to be may have: it copies everything anyway. */
+        /** Obstacles that mean the server holds data. They do not stop a future replica, because it does a full sync anyway. */
         private static final Set<PlanObstacle> HOLDS_DATA = Set.of(PlanObstacle.HAS_SLOTS, PlanObstacle.NOT_EMPTY);
 
         @Parameters(index = "0", paramLabel = "NEW", description = "The empty server, as HOST:PORT.")

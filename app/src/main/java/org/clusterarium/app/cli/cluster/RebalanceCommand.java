@@ -84,7 +84,7 @@ public final class RebalanceCommand extends OperationCommand.Throttled {
         return cluster.with(plan, plan.isEmpty() ? balanced(cluster.topology()) : List.of());
     }
 
-    /** Where nothing moves, what a person may have expected instead. */
+    /** Returns a note for an empty plan that points out masters without slots, which the user may have expected to get some. */
     private List<String> balanced(ClusterTopology now) {
         List<String> empty = now.masters().stream()
                 .filter(master -> master.isUsable() && master.slots().isEmpty())

@@ -78,7 +78,7 @@ public final class ReshardCommand extends OperationCommand.Throttled {
         return cluster.with(plan, stay.isEmpty() ? List.of() : List.of(there));
     }
 
-    /** Either so many slots, or these. */
+    /** The slots to move: either a number of slots or explicit ranges. */
     static final class Which {
         @ArgGroup(exclusive = false)
         private @Nullable Amount amount;
@@ -91,7 +91,7 @@ public final class ReshardCommand extends OperationCommand.Throttled {
         private SlotSet chosen = SlotSet.EMPTY;
     }
 
-    /** So many slots. */
+    /** A number of slots to move, and the masters to take them from. */
     static final class Amount {
         @Option(
                 names = {"--slots", "--cluster-slots"},
@@ -108,7 +108,7 @@ public final class ReshardCommand extends OperationCommand.Throttled {
         private List<String> from = new ArrayList<>();
     }
 
-    /** Reads slots as they are typed. */
+    /** Parses slot numbers and ranges, such as {@code 0-99,5000}. */
     static final class Slots implements ITypeConverter<SlotSet> {
         @Override
         public SlotSet convert(String text) {

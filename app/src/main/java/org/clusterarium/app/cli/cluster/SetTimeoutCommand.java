@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "The nodes also save it in their configuration files."
         })
 public final class SetTimeoutCommand extends ServerCommand {
-    /** With less, a cluster fails over whenever one of its machines is busy. */
+    /** With a shorter node timeout, a cluster fails over whenever one of its machines is busy. */
     private static final int MIN_TIMEOUT_MILLIS = 100;
 
     private static final String NAME = "cluster-node-timeout";
@@ -44,7 +44,7 @@ public final class SetTimeoutCommand extends ServerCommand {
             description = "A node of the cluster, then the timeout in milliseconds (at least 100).")
     private List<String> words = List.of();
 
-    // it never asks, but scripts say so to every command that changes something
+    // this command never asks, but scripts pass --yes to every command that changes something
     @Option(
             names = {"--yes", "--cluster-yes"},
             hidden = true)
@@ -78,7 +78,7 @@ public final class SetTimeoutCommand extends ServerCommand {
         return 0;
     }
 
-    /** All nodes, each of which answers and lets this user do it. */
+    /** Returns the addresses of all nodes. Refuses unless this is a cluster, every node answers, and the user may run the CONFIG commands. */
     private static List<NodeAddress> requireAll(Session session) {
         if (!session.topology().has(Capability.BUS)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER);
@@ -103,7 +103,7 @@ public final class SetTimeoutCommand extends ServerCommand {
         Map<NodeAddress, String> changed = new LinkedHashMap<>();
         before.forEach((node, old) -> {
             NodeReply reply = session.ask(node, "CONFIG", "SET", NAME, Long.toString(millis));
-            // a node that gave no answer may have done it
+            // a node that did not reply may still have applied the change
             changed.put(node, old);
             if (!reply.equals(OK)) {
                 throw takenBack(session, node, reply, changed);

@@ -72,7 +72,7 @@ public abstract class IncidentCommand extends BaseCommand {
         }
     }
 
-    /** The newest first. */
+    /** Returns the incidents of the last days, newest first, each with the name of its deployment. */
     private List<Map.Entry<String, Incident>> read(History history, int days) throws IOException {
         List<String> names = history.deployments();
         if (names.isEmpty()) {
@@ -149,7 +149,7 @@ public abstract class IncidentCommand extends BaseCommand {
         private static final String LAST = "last";
         private static final int DAYS_KEPT = 366;
 
-        /** The charts show so much before and after the incident. */
+        /** Time that the charts show before and after the incident. */
         private static final long AROUND_MICROS = 30 * Period.MINUTE;
 
         @Parameters(

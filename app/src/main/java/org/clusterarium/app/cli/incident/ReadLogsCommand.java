@@ -49,7 +49,7 @@ public final class ReadLogsCommand extends BaseCommand {
                     "Time zone of servers whose logs do not tell it, such as Europe/Berlin or UTC (default: that of this computer).")
     private Optional<String> zoneName = Optional.empty();
 
-    /** What happened, in the order in which it did. */
+    /** The sentences that describe the last failover in the logs, in chronological order. */
     private record Story(long startMicros, List<StorySentence> sentences) {
         static Story of(LogReport report) {
             Timeline timeline = report.recording().timeline();

@@ -50,7 +50,7 @@ public final class EditKeyCommand extends KeyCommand {
     @Mixin
     private final Confirmation confirmation = new Confirmation();
 
-    /** One of them. */
+    /** The options that choose the change. Exactly one must be given. */
     static final class Changes {
         @Option(names = "--expire", paramLabel = "SECONDS", description = "Let the key expire after this time.")
         private @Nullable Long expire;
@@ -128,11 +128,11 @@ public final class EditKeyCommand extends KeyCommand {
         };
     }
 
-    /** Without a copy where one is wanted, nothing stays changed. */
+    /** Applies the change and saves the copy, if one was requested. If the copy cannot be saved, the change is undone. */
     private KeyChange.Done apply(KeyService service, KeyChange change) throws IOException {
 
         if (copy.isPresent()) {
-            // so that a folder that cannot be written is found out before
+            // create the file first, so that an unwritable folder fails before the change
             OwnerOnly.create(copy.get());
         }
         try {

@@ -55,7 +55,11 @@ public abstract class KeyCommand extends ServerCommand {
                 : super.fail(failure);
     }
 
-    /** @throws KeyRefusedException if that is why it failed */
+    /**
+     * Waits for the result.
+     *
+     * @throws KeyRefusedException if the work failed with this exception
+     */
     static <T> T await(CompletionStage<T> work) {
         try {
             return work.toCompletableFuture().join();
@@ -64,7 +68,7 @@ public abstract class KeyCommand extends ServerCommand {
         }
     }
 
-    /** Which key is meant. */
+    /** The arguments that name a key: seed nodes, key name, database and element. */
     static final class KeyArguments {
         @Parameters(
                 paramLabel = "[HOST:PORT] KEY",
@@ -102,7 +106,7 @@ public abstract class KeyCommand extends ServerCommand {
                 "Values are not read unless you ask for them, because they can be personal data."
             })
     public static final class Show extends KeyCommand {
-        /** A longer value would fill the terminal. */
+        /** Maximum number of characters printed per value. A longer value would fill the terminal. */
         private static final int LONGEST = 2_000;
 
         @Mixin

@@ -221,7 +221,7 @@ public final class KeysReportCommand extends ServerCommand {
         return isWhole ? 0 : 1;
     }
 
-    /** Leads to a plan, if the keys are from a cluster with several masters. */
+    /** Prints a command that moves a heavy slot to the master with the least data, if the keys come from a cluster with several masters. */
     private void tellOfMove(KeyGroup slot) {
         Optional<ClusterNode> target = origin.flatMap(picture -> picture.topology().masters().stream()
                 .filter(picture.topology()::isServing)

@@ -13,7 +13,7 @@ import org.clusterarium.model.keyspace.Lifetime;
 import org.clusterarium.model.keyspace.SizeClass;
 import org.clusterarium.views.words.Quantities;
 
-/** A report on keys for a person: the largest groups of each kind. */
+/** Prints a key report as text tables, with the largest groups of each kind. */
 public final class ReportText {
     private static final int MAX_PREFIXES = 20;
     private static final int MAX_SLOTS = 5;
@@ -111,7 +111,11 @@ public final class ReportText {
                 0);
     }
 
-    /** @param all memory of which each group has its share; 0 if there is none */
+    /**
+     * Prints a table of key groups.
+     *
+     * @param all total bytes, for the percentage of each group; 0 to print no percentages
+     */
     private void table(String heading, List<KeyGroup> groups, int most, long all) {
         if (groups.isEmpty()) {
             return;

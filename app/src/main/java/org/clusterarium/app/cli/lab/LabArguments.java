@@ -4,7 +4,7 @@ import org.clusterarium.simulator.lab.LabOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The shape of a lab as options. */
+/** The command-line options that describe a lab: hosts, replicas, Sentinels, ports and node timeout. */
 public final class LabArguments {
     @Option(
             names = "--hosts",

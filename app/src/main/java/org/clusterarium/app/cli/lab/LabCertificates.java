@@ -39,7 +39,7 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.clusterarium.simulator.lab.LabTls;
 
-/** Makes the files of a lab with TLS. The key of the authority is never saved, so it cannot sign anything else. */
+/** Creates the certificates and the key of a lab with TLS. The private key of the CA is never saved, so it cannot sign anything else. */
 final class LabCertificates {
     private static final X500Name AUTHORITY = new X500Name("CN=Clusterarium lab authority");
     private static final X500Name NODES = new X500Name("CN=Clusterarium lab");

@@ -38,7 +38,7 @@ record LabTestReport(
         return failures() == 0 && problem.isEmpty();
     }
 
-    /** What a reader wants to know first. */
+    /** Returns the headline of the report: how many faults the application passed, and how many writes it lost. */
     String answer() {
         long lost =
                 outcomes.stream().mapToLong(outcome -> outcome.lost().size()).sum();

@@ -202,7 +202,11 @@ final class MigrateCommand extends ServerCommand {
                 .collect(Collectors.toSet());
     }
 
-    /** @param word the name of a saved connection, or addresses */
+    /**
+     * Returns the connection request for one side of the migration.
+     *
+     * @param word the name of a saved connection, or addresses separated by commas
+     */
     private ConnectionRequest named(String word) {
         return environment.saved().stream()
                 .filter(saved -> saved.name().equals(word))
@@ -211,7 +215,7 @@ final class MigrateCommand extends ServerCommand {
                 .orElseGet(() -> request(List.of(word.split(","))));
     }
 
-    /** A server without a password refuses AUTH, and must not get the password of the target. */
+    /** Whether the source needs a login. A server without a password refuses AUTH, and must not receive the password of the target. */
     private boolean needsLogin(ConnectionRequest source) {
         ConnectionSettings settings = source.settings();
         GatewayOptions options = new GatewayOptions(
@@ -231,7 +235,11 @@ final class MigrateCommand extends ServerCommand {
         }
     }
 
-    /** @param logins has the password of this side */
+    /**
+     * Connects to one side of the migration.
+     *
+     * @param logins the environment that has the password of this side
+     */
     private Side side(Environment logins, ConnectionRequest request, String word, String master, String confirmation)
             throws IOException {
         Migrations.End end = new Migrations.End(logins.settings(request), master, confirmation);

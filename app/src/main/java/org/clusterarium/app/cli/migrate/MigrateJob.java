@@ -28,7 +28,7 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.words.MigrationWords;
 import org.jspecify.annotations.Nullable;
 
-/** {@code clusterarium migrate}: shows the preview, asks, and tells how the migration is doing. */
+/** Runs {@code clusterarium migrate}: shows the preview, asks for confirmation, and prints the progress of the migration. */
 final class MigrateJob {
     private static final long POLL_MILLIS = 50;
     private static final long REPEAT_SECONDS = 10;
@@ -148,7 +148,7 @@ final class MigrateJob {
                         migration.status(),
                         !(endsWithSwitch && migration.status().pauseMillis().isPresent()));
                 if (!switched.isDone() && !go.isDone() && migration.status().phase() == Phase.FOLLOWING) {
-                    // the migration follows meanwhile, so the user can choose the moment
+                    // replication continues during the prompt, so the user can choose when to switch
                     if (console.isConfirmed("Type yes to switch now: ")) {
                         go.complete(null);
                     } else {
@@ -179,7 +179,7 @@ final class MigrateJob {
                 .getNow(Optional.empty());
     }
 
-    /** Says what has changed, and now and then how far it is. */
+    /** Prints what has changed since the last status, and repeats the progress line every 10 seconds. */
     private void tell(MigrationStatus now, boolean isRunning) {
         List<String> lines = new ArrayList<>();
         now.notes().stream()
@@ -215,7 +215,7 @@ final class MigrateJob {
         lines.forEach(console::progress);
     }
 
-    /** The notice with the option that helps. */
+    /** Returns the text of the notice, followed by a hint at the option that resolves it. */
     static String sentence(Notice notice) {
         String option = MigrateCommand.OPTIONS.get(notice.kind().acceptedAs());
         return new MigrationWords(Locale.ENGLISH).of(notice)
@@ -229,7 +229,7 @@ final class MigrateJob {
                 };
     }
 
-    /** @param status at the end; empty if it has not run */
+    /** @param status the final status; empty for a dry run */
     private Document document(MigrationPreview preview, Optional<MigrationStatus> status) {
         List<Note> notes = Stream.concat(
                         preview.notices().stream(), status.stream().flatMap(last -> last.notes().stream()))

@@ -20,14 +20,14 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * While a host is handed over, waits for a line of input and then lets the operation go on. If a server came back otherwise than it was, only "yes" does that.
- * At the end of the input the operation is paused, for {@code cluster resume}.
+ * Pauses an operation while the user works on a host, and continues it after a line of input. If a server came back in a different state, the user must type "yes".
+ * At the end of the input the operation is paused for {@code cluster resume}.
  */
 final class HandOverPrompt implements OperationListener {
     private final Console console;
     private final OperationRun run;
     private final BufferedReader lines;
-    /** What the person is asked now; empty while nothing is asked. */
+    /** The current prompt; empty while the operation does not wait for the user. */
     private String question = "";
 
     private boolean needsYes;
@@ -113,7 +113,7 @@ final class HandOverPrompt implements OperationListener {
         }
     }
 
-    /** The question may have changed since it was asked, or have answered itself: then the line belongs to the next one. */
+    /** Whether the line answers the current prompt. If that prompt was resolved in the meantime, this waits and applies the line to the next one. */
     private synchronized boolean isAnswer(String line) throws InterruptedException {
         while (question.isEmpty()) {
             wait();

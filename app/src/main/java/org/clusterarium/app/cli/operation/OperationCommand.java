@@ -115,9 +115,9 @@ public abstract class OperationCommand extends ServerCommand {
     private final Confirmation confirmation = new Confirmation();
 
     /**
-     * Checks the arguments, and says which servers they name.
+     * Checks the arguments and returns the request to connect to the servers that they name.
      *
-     * @throws ParameterException if they make no sense
+     * @throws ParameterException if the arguments are invalid
      */
     protected abstract ConnectionRequest servers();
 
@@ -128,7 +128,7 @@ public abstract class OperationCommand extends ServerCommand {
      */
     protected abstract PreviewedPlan plan(Surveyed cluster) throws IOException;
 
-    /** What the planner must know about the slots. */
+    /** Returns the per-slot measures, such as key counts, that the planner needs. */
     protected Set<Measure> measures() {
         return Set.of();
     }
@@ -140,12 +140,12 @@ public abstract class OperationCommand extends ServerCommand {
         return session;
     }
 
-    /** Whether only a healthy cluster will do. */
+    /** Whether this command moves slots, and therefore requires a healthy cluster. */
     protected boolean movesSlots() {
         return false;
     }
 
-    /** Whether an unfinished operation lets this one begin. */
+    /** Whether this command may start although the operation in this journal is unfinished. */
     protected boolean mayRunBeside(Path journal) throws IOException {
         return false;
     }
@@ -154,7 +154,7 @@ public abstract class OperationCommand extends ServerCommand {
         return OperationPace.FULL;
     }
 
-    /** The harm that {@code --yes} accepts. */
+    /** Returns the risks that the user has accepted with options such as {@code --evict}. They apply together with {@code --yes}. */
     protected Set<PlanObstacle> accepted() {
         Set<PlanObstacle> accepted = EnumSet.noneOf(PlanObstacle.class);
 
@@ -185,7 +185,7 @@ public abstract class OperationCommand extends ServerCommand {
             throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
         }
         requireNothingLeft(session.topology());
-        // not all nodes know of a recent change at once, so a refusal counts only if it lasts
+        // a recent change takes time to reach all nodes, so retry a refused plan until the deadline
         long deadline = System.nanoTime() + Session.SETTLING_NANOS;
         PreviewedPlan planned = tryToPlan(session, deadline);
         while (planned == null) {
@@ -238,7 +238,7 @@ public abstract class OperationCommand extends ServerCommand {
                         + "): cluster resume continues it, and with --roll-back or --leave ends it.");
     }
 
-    /** Null if the nodes may still learn what they lack. */
+    /** Makes the plan. Returns null before the deadline if the refusal may go away once all nodes know of a recent change. */
     private @Nullable PreviewedPlan tryToPlan(Session session, long deadlineNanos) throws IOException {
         List<NodeView> views = session.views();
         try {
@@ -299,12 +299,12 @@ public abstract class OperationCommand extends ServerCommand {
         return console.isConfirmed("Begin? Type yes: ");
     }
 
-    /** Called when the user has agreed. */
+    /** Returns the context for running the plan. Called after the user has confirmed it. */
     protected OperationContext prepare(Session session) throws IOException {
         return context(session);
     }
 
-    /** Tells what would keep the plan from its beginning; false if it cannot be carried out. A plan may be for another user than this one. */
+    /** Warns about anything that would stop the plan from starting. Returns false only if a server lacks a command, because another user may run the plan. */
     private boolean mayBegin(Session session, PreviewedPlan planned) {
         try {
             Rights.require(context(session), planned.plan(), planned.topology());
@@ -355,7 +355,7 @@ public abstract class OperationCommand extends ServerCommand {
         return create.state();
     }
 
-    /** They do no harm, but a person should know, and what to do if they are gone for good. */
+    /** Warns about failed nodes that do not block moving slots, and prints the command that removes them. */
     private void complainOfDead(ClusterTopology now) {
         PlainNames names = new PlainNames(now, List.of());
         String seed = now.masters().stream()
@@ -370,7 +370,7 @@ public abstract class OperationCommand extends ServerCommand {
         }
     }
 
-    /** What planners get: the deployment as it is now. */
+    /** The input of the planners: a connection and a fresh survey of the deployment. */
     public record Surveyed(Session session, ClusterSurvey survey) {
         public ClusterPicture picture() {
             return survey.picture();
@@ -385,7 +385,7 @@ public abstract class OperationCommand extends ServerCommand {
             return session.node(text, topology());
         }
 
-        /** Asks servers that are not members yet. */
+        /** Returns the helper that checks servers which are not cluster members yet. */
         public JoinCandidates candidates() {
             return new JoinCandidates(
                     session.gateway().forPolling(),
@@ -413,7 +413,7 @@ public abstract class OperationCommand extends ServerCommand {
         }
     }
 
-    /** How fast keys may move: the pace of the window. */
+    /** The {@code --throttle} option: how many keys may move per second, like the pace setting in the window. */
     static final class Pace {
         @Option(
                 names = "--throttle",
@@ -425,7 +425,7 @@ public abstract class OperationCommand extends ServerCommand {
                 })
         OperationPace pace = OperationPace.FULL;
 
-        /** Reads a pace as it is typed. */
+        /** Parses a number of keys per second. */
         static final class Converter implements ITypeConverter<OperationPace> {
             @Override
             public OperationPace convert(String text) {

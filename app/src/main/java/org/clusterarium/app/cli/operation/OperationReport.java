@@ -46,7 +46,7 @@ final class OperationReport implements OperationListener {
     private static final int MAX_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** The journal lets the operation continue from any point. */
+    /** Message for a forced stop. The journal lets the operation continue from any point. */
     private static final String INTERRUPTED =
             "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
                     + " go on there. To continue, run clusterarium cluster resume; to undo, add --roll-back.";
@@ -67,7 +67,7 @@ final class OperationReport implements OperationListener {
     private @Nullable OperationRun served;
     private @Nullable HandOverPrompt prompt;
 
-    /** @param in where the user says that a host is back */
+    /** @param in the input on which the user confirms that a host is back */
     OperationReport(Console console, InputStream in, PlainNames names) {
         this.console = console;
         this.in = in;
@@ -128,7 +128,7 @@ final class OperationReport implements OperationListener {
         }
     }
 
-    /** Now and then, and for each reason, also without a terminal: a wait of a minute looks like a fault otherwise. */
+    /** Prints why the operation waits, also without a terminal, because a long silent wait looks like a hang. Repeats after 15 s, or 3 s for a new reason. */
     private void tellOfWaiting(Reason why, long now) {
         List<Object> about = about(why);
         long pause = about.equals(toldAbout) ? TELL_AGAIN_NANOS : TELL_NEWS_NANOS;
@@ -139,7 +139,7 @@ final class OperationReport implements OperationListener {
         }
     }
 
-    /** What follows the first fact may be the time that is left, or nodes that change with every look. */
+    /** Returns the kind and first fact of a reason, to recognize repeats. Later facts, such as the remaining time or node lists, change with every poll. */
     private static List<Object> about(Reason why) {
         Object first = why.facts().isEmpty() ? "" : why.facts().getFirst();
         return List.of(why.what(), first instanceof Reason inner ? about(inner) : first);
@@ -174,7 +174,7 @@ final class OperationReport implements OperationListener {
         console.err().flush();
     }
 
-    /** Nothing while there is no telling. */
+    /** Returns the estimated remaining time as text, or an empty string until slots have begun to move. */
     private static String left(Progress progress, double seconds) {
         double moved = progress.slots() + progress.travelling();
         double toMove = progress.allSlots() - progress.foundSlots() - moved;
@@ -186,7 +186,7 @@ final class OperationReport implements OperationListener {
         return "[" + "#".repeat(full) + ".".repeat(BAR - full) + "]";
     }
 
-    /** Tells how it ended; returns 0 if everything is done, otherwise 1. */
+    /** Prints the result of the operation. Returns 0 if it is complete, otherwise 1. */
     private int end(OperationState state, Path journal) {
         if (terminal) {
             console.note("");
@@ -232,7 +232,7 @@ final class OperationReport implements OperationListener {
         if (!state.isVerified()) {
             return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
         }
-        // a server without a configuration file has no place for the value, so nothing has gone wrong there
+        // a server without a configuration file cannot save the value, so that is not a failure
         boolean isSaved = state.unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE);
         return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
     }
@@ -250,7 +250,7 @@ final class OperationReport implements OperationListener {
         return reasons.stream().map(reason -> names.in(reason.text())).toList();
     }
 
-    /** The ways out, each once. */
+    /** Returns the advice for all failed steps, without duplicates. */
     private static List<String> remedies(OperationState state) {
         return state.steps(StepStatus.FAILED).stream()
                 .map(step -> reason(state, step))
@@ -301,7 +301,7 @@ final class OperationReport implements OperationListener {
         return !left.isEmpty();
     }
 
-    /** To decide about them, the user wants to look at some. */
+    /** Returns up to three names of stray keys, so that the user can inspect them before deciding. */
     private static String examples(Finding finding, Session session) {
         if (!(finding instanceof SlotFinding.StrayKeys stray)) {
             return "";

@@ -109,7 +109,7 @@ public final class PlanCommands {
             return super.perform(session, planned);
         }
 
-        /** Nodes of a cluster to be are compared with nothing else than themselves. */
+        /** Returns the plan. For a create plan, first checks that each server is still empty and has the planned node id, as there is no cluster to compare with. */
         private static Plan stillEmpty(Surveyed cluster, Plan plan) {
             if (plan.kind() == PlanKind.CREATE) {
                 for (PlannedNode node : plan.nodes()) {

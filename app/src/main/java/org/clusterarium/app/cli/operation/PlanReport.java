@@ -29,14 +29,14 @@ import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a plan: its steps, what they carry, each node before and after, and what could go wrong. */
+/** Prints a plan: its steps, how much data they move, each node before and after, and the risks. */
 final class PlanReport {
     private final Console console;
     private final Plan plan;
     private final PlanWords words;
     private final ClusterTopology now;
 
-    /** @param now empty if no cluster was asked */
+    /** @param now the current topology; empty if the user named no cluster */
     PlanReport(Console console, Plan plan, ClusterTopology now) {
         this.console = console;
         this.plan = plan;
@@ -49,7 +49,7 @@ final class PlanReport {
         new PlanReport(console, planned.plan(), planned.topology()).whole(planned);
     }
 
-    /** The steps alone. */
+    /** Prints only the steps, without a preview. */
     void steps() {
         console.tell(() -> document(null), this::printSteps);
     }

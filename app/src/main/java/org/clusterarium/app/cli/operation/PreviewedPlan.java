@@ -27,11 +27,11 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.Quantities;
 
 /**
- * A plan, and what it was made from.
+ * A plan together with the cluster survey that it was made from.
  *
  * @param notes for the user, such as what the plan leaves out
- * @param found what the slots that move hold
- * @param pace at which its keys will move
+ * @param found the measured contents of the slots that move
+ * @param pace the rate limit for moving keys
  */
 public record PreviewedPlan(
         Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
@@ -74,12 +74,12 @@ public record PreviewedPlan(
         return survey.picture().topology();
     }
 
-    /** With what the slots that move hold. This reads their keys. */
+    /** Returns a copy with the measured contents of the slots that move. This reads their keys. */
     PreviewedPlan measured(OperationContext context, Console console) {
         return with(MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
     }
 
-    /** Only with the risk that the chosen pace does not hold, for users who do not wait for a preview. */
+    /** Returns a copy that only checks the risk that the chosen pace cannot be enforced. Used when the user skips the preview. */
     PreviewedPlan withPaceRisk(OperationContext context) {
         if (!pace.isLimited() || plan.moves().isEmpty()) {
             return this;
@@ -101,7 +101,7 @@ public record PreviewedPlan(
         }
     }
 
-    /** A target that does not evict loses no key. Its keys are measured before the move, which is more exact than the plan's estimate. */
+    /** Refuses the plan if the target would evict keys. A noeviction target passes: it loses no key, and the keys are measured exactly before the move. */
     private void requireNoEviction(Risk.Memory memory, ClusterGateway gateway) {
         NodeAddress target = topology().node(memory.target()).orElseThrow().address();
         InfoReply info = InfoReply.of(gateway.ask(target, NodeCommand.of("INFO", "memory")));
@@ -130,7 +130,7 @@ public record PreviewedPlan(
         };
     }
 
-    /** @param option that does it all the same */
+    /** @param option the option that overrides this refusal */
     private static RefusedException refused(String option, PlanObstacle what, Object... facts) {
         RefusedException refused = new RefusedException(what, facts);
         String message = String.valueOf(refused.getMessage());

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.words.PlanWords;
 
-/** Tells what is left of an operation that was not brought to its end. */
+/** Prints the state of an unfinished operation and what remains to be done. */
 final class RecoveryReport {
     private final Console console;
     private final PlanWords words;
@@ -32,7 +32,7 @@ final class RecoveryReport {
                 .orElse("");
     }
 
-    /** No operation was left; returns 1 if a journal could not be read, because then it is unknown. */
+    /** Reports that no unfinished operation was found. Returns 1 if a journal was unreadable, because it may hold one. */
     int nothing(List<Path> unreadable) {
         console.tell(() -> new NothingDocument(unreadable.isEmpty(), unreadable), () -> {
             if (unreadable.isEmpty()) {
@@ -42,7 +42,7 @@ final class RecoveryReport {
         return unreadable.isEmpty() ? 0 : 1;
     }
 
-    /** Journals that cannot be read do no harm any more; returns 0. */
+    /** Reports the unreadable journals that were put aside and no longer block anything. Returns 0. */
     int putAside(List<Path> unreadable) {
         console.tell(() -> new PutAsideDocument(true, unreadable), () -> {
             unreadable.forEach(path -> console.println("Put aside: " + path.getFileName()));
@@ -51,7 +51,7 @@ final class RecoveryReport {
         return 0;
     }
 
-    /** What each step needs; returns 1 if something is left to do. */
+    /** Prints the state of each step that is not done. Returns 1 if something is left to do. */
     int tell(Recovery recovery, Path journal, boolean isInUse) {
         console.tell(() -> document(recovery, journal, isInUse), () -> {
             console.println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
@@ -74,14 +74,14 @@ final class RecoveryReport {
         };
     }
 
-    /** It counts as cancelled now; returns 1 if something stays half done, with the way to mend it. */
+    /** Reports that the operation counts as cancelled. If something stays half done, prints how to repair it and returns 1. */
     int left(List<Reason> left, Path journal) {
         console.tell(
                 () -> new AbandonedDocument(
                         left.isEmpty(), journal, left.stream().map(this::told).toList(), OperationPhase.CANCELLED),
                 () -> {
                     warn(left);
-                    // a node that no member knows any more is out of the reach of a repair
+                    // cluster fix cannot reach a node that all members have forgotten
                     boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
                     console.println(
                             left.isEmpty()
@@ -96,7 +96,7 @@ final class RecoveryReport {
         left.forEach(reason -> console.println("[WARNING] " + told(reason)));
     }
 
-    /** With nodes named as a person names them. */
+    /** Returns the text of the reason, with readable node names instead of ids. */
     private String told(Reason reason) {
         return names.in(reason.text());
     }

@@ -94,7 +94,7 @@ public final class ResumeCommand extends ServerCommand {
             return aside.isEmpty() ? recoveries.nothing(journals.unreadable()) : recoveries.putAside(aside);
         }
         Path path = open.get(0);
-        // a Sentinel may have to be logged in at differently
+        // discover the Sentinels first, because they may need a different login
         session.sentinels();
         if (dryRun && !rollsBack) {
             return recoveries.tell(
@@ -125,12 +125,12 @@ public final class ResumeCommand extends ServerCommand {
         }
     }
 
-    /** One way to end an operation that was left; returns the exit status. */
+    /** Continues or rolls back an unfinished operation, and returns the exit code. */
     private interface Ending {
         int go() throws IOException;
     }
 
-    /** A node that is gone for good closes both ways, and would keep the cluster from every other operation. */
+    /** Runs the action and adds a hint at {@code --leave} if it is refused. A permanently lost node blocks resume and rollback, and so all later operations. */
     private static int orLeave(Ending way) throws IOException {
         try {
             return way.go();
@@ -170,7 +170,7 @@ public final class ResumeCommand extends ServerCommand {
 
     /** Which versions the servers of a deployment run. A plan changes roles, never versions. */
     record ServerVersions(List<NodeObservation> answers) {
-        /** What a person must know who has taken an upgrade back. */
+        /** Returns notes on mixed server versions after the rollback of an upgrade. Warns about masters whose data another version cannot read. */
         List<String> afterRollBack() {
             Map<String, List<NodeObservation>> byVersion = answers.stream()
                     .filter(answer -> !answer.info().version().isEmpty())
@@ -200,7 +200,7 @@ public final class ResumeCommand extends ServerCommand {
         }
     }
 
-    /** At most one of them. */
+    /** The mutually exclusive options {@code --roll-back} and {@code --leave}. */
     static final class EndingOptions {
         @Option(names = "--roll-back", description = "Undo the operation instead.")
         private boolean rollBack;

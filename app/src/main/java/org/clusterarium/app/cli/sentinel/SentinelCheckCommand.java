@@ -83,7 +83,7 @@ public final class SentinelCheckCommand extends ServerCommand {
         return HealthReport.UNKNOWN;
     }
 
-    /** A Sentinel must answer, but no server needs to. */
+    /** Connects to the deployment. A Sentinel must answer, but the servers may be down. */
     private static Session connect(
             ServerCommand command, ConnectionRequest request, ConnectionMode mode, String confirmation)
             throws IOException {

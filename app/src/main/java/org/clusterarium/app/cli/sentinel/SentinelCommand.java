@@ -29,7 +29,7 @@ public abstract class SentinelCommand extends OperationCommand {
 
     abstract Plan steps(Surveyed cluster);
 
-    /** Addresses have a colon. There are none if an option names the server. */
+    /** Returns the leading words that are addresses (they contain a colon). Empty if an option names the server. */
     private List<String> seeds() {
         return words().stream()
                 .takeWhile(word -> !isNamed() && word.contains(":"))
@@ -67,7 +67,7 @@ public abstract class SentinelCommand extends OperationCommand {
                 .toList();
     }
 
-    /** The only master needs not be named. */
+    /** Returns the name of the master. The user may omit it if the Sentinels monitor only one. */
     final String master(Surveyed cluster) {
         List<String> all = cluster.picture().watching().reports().masterNames();
         return rest().stream().findFirst().orElseGet(() -> {
@@ -79,7 +79,7 @@ public abstract class SentinelCommand extends OperationCommand {
         });
     }
 
-    /** A master that may be left out if it is the only one. */
+    /** The arguments of a command for one master: addresses, then the master's name, which is optional if there is only one. */
     static final class WatchedMaster {
         @Parameters(
                 paramLabel = "[HOST:PORT] [MASTER]",
@@ -198,7 +198,7 @@ public abstract class SentinelCommand extends OperationCommand {
         @Override
         protected Session open(ConnectionRequest request) throws IOException {
             Session session = super.open(request);
-            // Sentinels that watch nothing know no server
+            // Sentinels that monitor no master know no server, so connect to the new master directly
             Session atMaster = session.views().isEmpty() ? session.at(server()) : session;
             if (atMaster.views().isEmpty()) {
                 throw new RefusedException(
@@ -218,7 +218,7 @@ public abstract class SentinelCommand extends OperationCommand {
                     Integer.parseInt(rest().get(2)));
         }
 
-        /** Sentinels would take any address. */
+        /** Checks that the server answers and is not a replica, because Sentinels would accept any address. */
         private static NodeAddress livingMaster(Session session, NodeAddress server) {
             NodeReply role = session.ask(server, "INFO", "replication");
             if (role instanceof NodeReply.Unreachable silent) {

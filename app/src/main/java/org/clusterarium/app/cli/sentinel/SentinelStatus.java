@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.sentinel.OutlookWords;
 import org.jspecify.annotations.Nullable;
 
-/** {@code sentinel info} and {@code sentinel check}: for each master whether it would be replaced, and what each Sentinel thinks. */
+/** The output of {@code sentinel info} and {@code sentinel check}: for each master whether a failover would succeed, and each Sentinel's view of it. */
 final class SentinelStatus {
     private static final String ROW = "  %-22s %-22s %-6s %6s %7s %9s %10s%n";
 

@@ -81,7 +81,7 @@ public abstract class SimulationCommand extends ServerCommand {
         Scenario scenario = text.isPresent()
                 ? read(text.get(), repeatsFaults)
                 : cluster.isPresent() ? copy(connect(cluster.get(), ConnectionMode.OBSERVE, "")) : Scenario.of(lab, 1);
-        // the simulation may run for long
+        // close the connections now, because the simulation may run for a long time
         close();
         return seed == null ? scenario : scenario.withSeed(seed);
     }
@@ -144,7 +144,7 @@ public abstract class SimulationCommand extends ServerCommand {
                 description = "Simulated seconds after the last saved event (default ${DEFAULT-VALUE}).")
         private int seconds;
 
-        /** The hash of the trace lets the user compare two runs. */
+        /** Runs the simulation and prints the story. The printed trace hash lets the user compare two runs. */
         @Override
         protected int run() throws IOException {
             if (seconds < 0) {

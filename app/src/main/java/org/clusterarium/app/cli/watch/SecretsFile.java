@@ -81,7 +81,7 @@ final class SecretsFile {
                 .map(Path::of);
     }
 
-    /** That of the deployment, or else that of all. An empty value means that the deployment has none. */
+    /** Returns the deployment's own value for the key, or else the value for all deployments. An empty value means that the deployment has no such secret. */
     Optional<char[]> of(String deployment, String key) {
         return Optional.ofNullable(values.getOrDefault(deployment + "." + key, values.get(key)))
                 .filter(value -> !value.isEmpty())

@@ -64,7 +64,7 @@ import picocli.CommandLine.Parameters;
             "Without an address, it watches the connections that you saved in the window."
         })
 public final class WatchCommand extends ServerCommand {
-    /** So soon the collector knows of maintenance that the user announces in the window. */
+    /** How often the settings are re-read, so that the collector learns of maintenance that the user announces in the window. */
     private static final long SETTINGS_SECONDS = 5;
 
     @Parameters(
@@ -238,7 +238,7 @@ public final class WatchCommand extends ServerCommand {
         }
     }
 
-    /** All servers are asked at the same time. */
+    /** Returns the text for {@code /metrics}. All servers are queried in parallel. */
     private String metrics(Fleet fleet) {
         List<DeploymentStatus> all = fleet.now();
         List<CompletableFuture<Map<NodeId, Map<Metric, Double>>>> asked = all.stream()
@@ -278,7 +278,7 @@ public final class WatchCommand extends ServerCommand {
         return session;
     }
 
-    /** The server that was named may be down when the collector starts again. The members that answered last lead to the deployment, too. */
+    /** Adds the members that last answered in the history as fallback addresses, because the named server may be down when the collector restarts. */
     private static ConnectionSettings withMembers(ConnectionSettings settings, History history) {
         try {
             DeploymentSnapshot last =
@@ -298,7 +298,7 @@ public final class WatchCommand extends ServerCommand {
         }
     }
 
-    /** On the thread of the fleet. */
+    /** Prints state changes and sends the notifications that are due. Called on the fleet's thread. */
     private void tell(DeploymentStatus status, Consumer<Notification> notify) {
         if (printed.put(status.name(), status.state()) != status.state()) {
             say(status.name() + ": " + health.name(status.state()) + ". " + reason(status));

@@ -28,9 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down every command that may change a server, before a byte of it is sent, and what became of it: one JSON object per line, one
- * file per month, appended by any number of processes, readable by this user only. Holds no secrets and no keys. A command that cannot
- * be written down is not sent.
+ * Logs every command that may change a server before it is sent, and its outcome afterwards. A command that cannot be logged is not sent. The log has one JSON
+ * object per line and one file per month, and contains no secrets and no keys. Several processes can append to it; only this user can read it.
  */
 public final class AuditLog implements ExchangeListener {
     private static final int MONTH = "yyyy-MM".length();
@@ -59,7 +58,7 @@ public final class AuditLog implements ExchangeListener {
         connection = saved.withUser(connection.user());
     }
 
-    /** Where the next line goes. */
+    /** Returns the log file of the current month. */
     public Path file() {
         return file(clock.instant().toString());
     }
@@ -70,9 +69,9 @@ public final class AuditLog implements ExchangeListener {
     }
 
     /**
-     * To be called before a connection may change anything.
+     * Logs the switch to operate mode. Call it before a connection may change anything.
      *
-     * @throws IllegalStateException if changes could not be recorded
+     * @throws IllegalStateException if the log cannot be written
      */
     public void beforeOperating() {
         Map<String, Object> line = line("mode");
@@ -81,7 +80,7 @@ public final class AuditLog implements ExchangeListener {
     }
 
     /**
-     * One line for all: a move of slots sends thousands per second.
+     * Logs the changing commands of a batch in one line, because moving slots sends thousands per second.
      *
      * @throws IllegalStateException if the line cannot be written
      */
@@ -112,7 +111,7 @@ public final class AuditLog implements ExchangeListener {
         write(line);
     }
 
-    /** One line for all, with one outcome when all are the same. */
+    /** Logs the outcomes of a batch in one line. If all outcomes are equal, it logs the outcome once. */
     @Override
     public void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
         List<String> outcomes = new ArrayList<>(exchanges.size());
@@ -170,7 +169,7 @@ public final class AuditLog implements ExchangeListener {
         return line;
     }
 
-    /** Without a mapper: a program that runs for a second has no time to load one. */
+    /** Serializes a line without an ObjectMapper, which takes too long to load for a program that runs for a second. */
     private byte[] json(Map<String, Object> line) throws IOException {
         factory = factory == null ? new JsonFactory() : factory;
         StringWriter text = new StringWriter();
@@ -194,7 +193,7 @@ public final class AuditLog implements ExchangeListener {
         try {
             OwnerOnly.write(channel(file), json(line));
         } catch (IOException e) {
-            // opened again, it gets the end of a line that was cut off
+            // reopening the file terminates a line that was cut off
             openFile = null;
             RefusedException refused =
                     new RefusedException(PlanObstacle.NO_AUDIT, file.toString(), String.valueOf(e.getMessage()));
@@ -215,7 +214,7 @@ public final class AuditLog implements ExchangeListener {
         }
     }
 
-    /** Stays open from line to line: a move of slots writes thousands per second. */
+    /** Returns the channel of the log file. It stays open between lines, because moving slots writes thousands per second. */
     private FileChannel channel(Path file) throws IOException {
         FileChannel known = open;
         if (known != null && known.isOpen() && file.equals(openFile) && Files.exists(file)) {

@@ -11,7 +11,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 final class ClientName {
     private static final String NAME = "clusterarium";
 
-    /** HELLO needs no right of an ACL, unlike CLIENT SETNAME. Servers before 7.2 do not know the second command. */
+    /** The commands that name a connection. HELLO needs no ACL permission, unlike CLIENT SETNAME. Servers before 7.2 do not know CLIENT SETINFO. */
     static final List<NodeCommand> COMMANDS = List.of(
             NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
 
@@ -20,15 +20,15 @@ final class ClientName {
 
     private ClientName() {}
 
-    /** Whether a server has sent this error to a new connection, and closes it. */
+    /** Whether the reply is an error with which a server rejects and closes a new connection: too many clients, or protected mode. */
     static boolean turnsAway(NodeReply reply) {
         return reply instanceof NodeReply.Error error && TURNED_AWAY.contains(TroubleKind.ofError(error.message()));
     }
 
     /**
-     * Reads the reply to one of {@link #COMMANDS}.
+     * Checks the reply to one of {@link #COMMANDS}.
      *
-     * @throws IOException if the connection is lost, or the server turns it away
+     * @throws IOException if the connection is lost, or the server rejects it
      */
     static void requireServed(NodeReply reply) throws IOException {
         if (!reply.answered() || turnsAway(reply)) {

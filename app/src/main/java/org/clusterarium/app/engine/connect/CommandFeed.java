@@ -8,7 +8,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Lets a server show every command that it gets, for a while. The connection ends with that, and the server stops. Blocks. */
+/** Runs MONITOR on a server for a limited time and passes on its output. Closing the connection then ends the monitoring. Blocks. */
 final class CommandFeed {
     static final NodeCommand MONITOR = NodeCommand.of("MONITOR");
     private static final int BUFFER_BYTES = 256 << 10;

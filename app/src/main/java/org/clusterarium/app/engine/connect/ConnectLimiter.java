@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets only so many connections be made at the same time; the others wait for their turn. A server can list a thousand members that do not answer, and each
- * attempt takes a file descriptor for seconds.
+ * Limits the number of concurrent connection attempts; further attempts are queued. A server can list a thousand members that do not answer, and each attempt holds
+ * a file descriptor for seconds.
  */
 final class ConnectLimiter implements AutoCloseable {
     private final int most;
@@ -26,9 +26,9 @@ final class ConnectLimiter implements AutoCloseable {
     private record Turn<T>(Supplier<CompletionStage<T>> attempt, CompletableFuture<T> result) {}
 
     /**
-     * Begins the attempt now, or when another one is over.
+     * Starts the attempt now, or queues it until another one has finished.
      *
-     * @param isUrgent whether it goes before all that wait
+     * @param isUrgent whether it goes to the front of the queue
      */
     <T> CompletionStage<T> take(boolean isUrgent, Supplier<CompletionStage<T>> attempt) {
         Turn<T> turn = new Turn<>(attempt, new CompletableFuture<>());
@@ -70,7 +70,7 @@ final class ConnectLimiter implements AutoCloseable {
         return next;
     }
 
-    /** Attempts that wait fail; what is under way goes on. */
+    /** Fails the queued attempts. Running attempts continue. */
     @Override
     public void close() {
         List<Turn<?>> left;

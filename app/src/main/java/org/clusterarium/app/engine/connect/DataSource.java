@@ -6,19 +6,19 @@ import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Reads and writes all data of servers. */
+/** Bulk access to the data of servers: downloads RDB snapshots, and writes keys for a restore. */
 @FunctionalInterface
 public interface DataSource {
     /**
-     * Writes the data of a server as an RDB file. Blocks until all are there; safe to call from any thread.
+     * Writes the data of a server to the sink in RDB format. Blocks until the end; safe to call from any thread.
      *
-     * @param node by the address it announces
+     * @param node the address that the node announces
      * @return size in bytes
-     * @throws IOException if the server does not send them, or not all
+     * @throws IOException if the server does not send all its data
      */
     long download(NodeAddress node, OutputStream sink) throws IOException;
 
-    /** Downloads the data of a server in every mode. The person has asked for just this, and knows that the server may have to fork. */
+    /** Downloads the data of a server, also on a read-only connection. The user has explicitly asked for it, and knows that the server may have to fork. */
     default long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
         return download(node, sink);
     }
@@ -33,9 +33,9 @@ public interface DataSource {
         throw new IOException("Keys cannot be written to " + node.hostAndPort());
     }
 
-    /** A connection over which one thread writes keys. Any thread may close it, which ends what the other one waits for. */
+    /** A connection over which one thread writes keys. Any thread may close it, which aborts a blocked read or write. */
     interface KeyWriter extends AutoCloseable {
-        /** Writes what the buffer has, and empties it. Blocks while the server does not take it. */
+        /** Sends the buffered commands and empties the buffer. Blocks while the server does not read. */
         void write(CommandBuffer commands) throws IOException;
 
         /** Blocks until the next reply is there. */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A blocking connection to a server, for one thread. Any thread may close it. Only {@link ServerGateway} hands one to other packages. */
 public final class DirectSocket implements KeyWriter {
-    /** Where MIGRATE has its timeout in milliseconds. */
+    /** Index of the MIGRATE argument that holds the timeout in milliseconds. */
     private static final int MIGRATE_TIMEOUT = 5;
 
     private static final int PINGS = 5;
@@ -56,7 +56,7 @@ public final class DirectSocket implements KeyWriter {
     /**
      * Connects and logs in. Blocks.
      *
-     * @param node where it is reached
+     * @param node the address at which the node is reachable
      */
     static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
         DirectSocket socket = openPipelined(options, node);
@@ -70,7 +70,7 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    /** Connects and logs in. The replies to the client's name are read with the first other reply, which saves a round trip. */
+    /** Connects and logs in. The replies to the commands that set the client name are read with the next reply, which saves a round trip. */
     private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node) throws IOException {
         InetSocketAddress way = await(options.route(node));
         Socket socket = new Socket();
@@ -107,7 +107,7 @@ public final class DirectSocket implements KeyWriter {
         try {
             return TlsMaterial.secured(socket, node, options.tls());
         } catch (SocketTimeoutException e) {
-            // a server without TLS takes the greeting for the beginning of a command and waits for the rest
+            // a server without TLS treats the TLS handshake as the start of a command and waits for the rest
             if (ProtocolProbe.speaksPlain(way, options.limits().connectTimeout())) {
                 throw new TroubleException(TroubleKind.TLS_NOT_SPOKEN, String.valueOf(e.getMessage()));
             }
@@ -143,7 +143,7 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    /** How long the server itself may take: MIGRATE says so, and until then its silence means nothing. */
+    /** Returns the timeout argument of a MIGRATE command, or 0 for other commands. The server may stay silent for that long. */
     static long ownMillis(NodeCommand command) {
         if (!command.name().equals("MIGRATE")) {
             return 0;
@@ -152,13 +152,17 @@ public final class DirectSocket implements KeyWriter {
         return TIMEOUT.matcher(text).matches() ? Long.parseLong(text) : 0;
     }
 
-    /** @param millis between two bytes, at least 1; twice that for a whole reply, and what a slow network needs for a long one */
+    /**
+     * Sets the read timeout.
+     *
+     * @param millis maximum time between two bytes, at least 1; a whole reply may take twice that, plus the transfer time on a slow network
+     */
     public void timeout(long millis) throws IOException {
         timeoutNanos = TimeUnit.MILLISECONDS.toNanos(millis);
         socket.setSoTimeout((int) Math.min(Integer.MAX_VALUE, millis));
     }
 
-    /** The way there and back, at its shortest; found out by a few questions when it is first asked for. */
+    /** Returns the shortest round-trip time of five PINGs. It is measured at the first call. */
     long roundTripNanos() throws IOException {
         long shortest = roundTripNanos == 0 ? Long.MAX_VALUE : roundTripNanos;
         for (int i = 0; i < PINGS && roundTripNanos == 0; i++) {
@@ -170,7 +174,7 @@ public final class DirectSocket implements KeyWriter {
         return shortest;
     }
 
-    /** What the server has not taken when the connection ends, be it with this process, never reaches it. */
+    /** Sets SO_LINGER to 0, so that unsent data is discarded when the connection closes or this process ends. */
     void forgetAtTheEnd() throws IOException {
         if (!forgets) {
             socket.setSoLinger(true, 0);
@@ -190,19 +194,23 @@ public final class DirectSocket implements KeyWriter {
         commands.sendTo(socket.getOutputStream());
     }
 
-    /** Sends one question about the server, and waits for its reply. */
+    /** Sends one command and waits for its reply. */
     public NodeReply ask(NodeCommand question) throws IOException {
         write(List.of(question));
         return reply();
     }
 
-    /** The reply to a question about the server. */
+    /** Reads the next reply, within the size limit for replies about the server's state. */
     @Override
     public NodeReply reply() throws IOException {
         return reply(ReplyBound.QUESTION);
     }
 
-    /** @throws IOException also if it is no reply, exceeds the bound, or does not come in time */
+    /**
+     * Reads the next reply.
+     *
+     * @throws IOException also if the reply is malformed, exceeds the bound, or times out
+     */
     NodeReply reply(ReplyBound bound) throws IOException {
         readGreeting();
         NodeReply reply = reader.next(bound);
@@ -217,7 +225,7 @@ public final class DirectSocket implements KeyWriter {
         return reply;
     }
 
-    /** So many replies, which may hold keys and values. */
+    /** Reads this number of replies, which may be large enough to hold keys and values. */
     public List<NodeReply> replies(int count) throws IOException {
         List<NodeReply> replies = new ArrayList<>(count);
         while (replies.size() < count) {
@@ -235,7 +243,7 @@ public final class DirectSocket implements KeyWriter {
         return line;
     }
 
-    /** Reads bytes that are no reply. Returns their number, or -1 at the end of the connection. */
+    /** Reads raw bytes that are not a RESP reply. Returns their number, or -1 at the end of the connection. */
     public int read(byte[] into, int from, int length) throws IOException {
         return reader.read(in, into, from, length);
     }
@@ -268,7 +276,7 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    /** Makes the connection of one thread when it is first wanted, and again when it was lost. During the pause after a failure, that is the answer. */
+    /** Opens a connection for one thread on first use, and reopens it after a loss. During the retry delay after a failure, it throws that failure again. */
     static final class DirectConnector implements AutoCloseable {
         private final GatewayOptions options;
         private final NodeAddress node;
@@ -277,13 +285,13 @@ public final class DirectSocket implements KeyWriter {
         private long notBeforeNanos;
         private boolean closed;
 
-        /** @param node where it is reached */
+        /** @param node the address at which the node is reachable */
         DirectConnector(GatewayOptions options, NodeAddress node) {
             this.options = options;
             this.node = node;
         }
 
-        /** Blocks. Only one thread may call this. */
+        /** Returns the connection, and opens it if needed. Blocks. Only one thread may call this. */
         DirectSocket connection() throws IOException {
             synchronized (this) {
                 if (closed) {
@@ -319,14 +327,14 @@ public final class DirectSocket implements KeyWriter {
                     System.nanoTime() + options.limits().shortestRetry().toNanos();
         }
 
-        /** Lets go of an idle connection that the server has ended meanwhile, for example by a restart. */
+        /** Drops an idle connection that the server has closed in the meantime, for example by a restart. */
         synchronized void dropIfEnded() {
             if (socket != null && socket.hasEnded()) {
                 disconnect();
             }
         }
 
-        /** The connection is of no use any more; what was waited for fails. */
+        /** Closes the current connection. A thread that waits on it gets an error. */
         synchronized void disconnect() {
             DirectSocket known = socket;
             socket = null;

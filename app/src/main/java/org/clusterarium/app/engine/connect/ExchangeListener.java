@@ -6,16 +6,16 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Hears of every command that passes a gateway. Called on any thread; must not block for long. */
+/** Is notified of every command that passes a gateway, and of its reply. Called on any thread; must not block for long. */
 public interface ExchangeListener {
     ExchangeListener NONE = new ExchangeListener() {};
 
     /**
-     * A command on its way.
+     * A command that is sent to a node.
      *
      * @param number counts the commands of one gateway from 1
-     * @param node where it is really sent to
-     * @param watching whether it only keeps the picture up to date
+     * @param node the address that it is really sent to
+     * @param watching whether it is only a poll that keeps the snapshot up to date
      * @param changes whether it may change a server or its data
      */
     record Exchange(
@@ -25,38 +25,38 @@ public interface ExchangeListener {
             NodeCommand command,
             boolean watching,
             boolean changes) {
-        /** A question. */
+        /** Returns the exchange for a read-only poll. */
         public static Exchange look(long number, ConnectionMode mode, NodeAddress node, NodeCommand question) {
             return new Exchange(number, mode, node, question, true, false);
         }
     }
 
     /**
-     * The commands are permitted and will be sent now, together to one node. This and {@link #answeredAll} are what a gateway calls.
+     * Called just before a batch of permitted commands is sent to one node. Gateways call only this and {@link #answeredAll}, not the single-command methods.
      *
-     * @throws IllegalStateException if none of them must be sent
+     * @throws IllegalStateException to prevent the whole batch from being sent
      */
     default void sendingAll(List<Exchange> exchanges) {
         exchanges.forEach(this::sending);
     }
 
-    /** One of them. */
+    /** Called by the default {@link #sendingAll} for each command. */
     default void sending(Exchange exchange) {}
 
-    /** The answers to what left together, in the same order, or it is known that there will be none. Must not throw. */
+    /** Called with the replies to a batch, in the same order, or when it is clear that none will come. Must not throw. */
     default void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
         for (int i = 0; i < exchanges.size(); i++) {
             answered(exchanges.get(i), replies.get(i));
         }
     }
 
-    /** One of them. */
+    /** Called by the default {@link #answeredAll} for each reply. */
     default void answered(Exchange exchange, NodeReply reply) {}
 
     /** The gateway was closed. Must not throw. */
     default void closed() {}
 
-    /** Several listeners of one gateway, told in order. */
+    /** Forwards each call to several listeners, in order. */
     record Listeners(List<ExchangeListener> all) implements ExchangeListener {
         public Listeners {
             all = List.copyOf(all);

@@ -25,7 +25,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.Failures;
 
-/** Turns what lettuce, netty, Java's TLS and the tunnel throw into a reply: which kind of trouble, and what was said about it. */
+/** Converts exceptions of lettuce, netty, Java's TLS and the tunnel into a reply with the kind of trouble and a message. */
 public final class FailureText {
     private FailureText() {}
 
@@ -40,10 +40,10 @@ public final class FailureText {
         return new NodeReply.Unreachable(reason(kind, failure), kind);
     }
 
-    /** The deepest cause decides, as far as it is one that we know; those around it only say that connecting failed. */
+    /** Classifies a failure by its deepest known cause. The outer exceptions only say that connecting failed. */
     static TroubleKind kind(Throwable failure) {
         TroubleKind kind = TroubleKind.LOST;
-        // a deeper cause of an unknown host is about the name server
+        // stop at an unknown host: its deeper causes are about the name server
         for (Throwable cause = failure; cause != null && kind != TroubleKind.UNKNOWN_HOST; cause = cause.getCause()) {
             kind = kindOf(cause).orElse(kind);
         }

@@ -16,12 +16,12 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * How a gateway connects.
+ * The settings with which a gateway connects.
  *
- * @param mode to begin with
- * @param routes to begin with
+ * @param mode the initial mode
+ * @param routes the initial address map
  * @param tunnel closed together with the gateway
- * @param listener hears of every command
+ * @param listener is notified of every command
  */
 public record GatewayOptions(
         ConnectionMode mode,
@@ -31,13 +31,13 @@ public record GatewayOptions(
         AddressMap routes,
         Tunnel tunnel,
         ExchangeListener listener) {
-    /** Directly, without encryption. */
+    /** Returns options for direct connections without TLS. */
     public static GatewayOptions plain(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
         return new GatewayOptions(
                 mode, secrets, limits, TlsSettings.OFF, AddressMap.EMPTY, Tunnel.NONE, ExchangeListener.NONE);
     }
 
-    /** Where to connect to in order to reach the node. Fails with a {@link TroubleException} if the tunnel has no way, or a TLS file is unusable. */
+    /** Returns the socket address at which to reach the node. Fails with a {@link TroubleException} if the tunnel has no route, or a TLS file is unusable. */
     CompletionStage<InetSocketAddress> route(NodeAddress node) {
         Optional<String> file = unusableTlsFile();
         return file.isPresent()
@@ -45,7 +45,7 @@ public record GatewayOptions(
                 : tunnel.route(node);
     }
 
-    /** The first file that cannot be read, or that lacks its counterpart. */
+    /** Returns the first TLS file that cannot be read, or a certificate without key, or a key without certificate. */
     Optional<String> unusableTlsFile() {
         for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
             if (!name.isEmpty() && !new File(name).canRead()) {
@@ -60,7 +60,7 @@ public record GatewayOptions(
         return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener);
     }
 
-    /** Also where there would be no way without the tunnel. */
+    /** Returns a copy that connects through the given tunnel. */
     public GatewayOptions through(Tunnel newTunnel) {
         return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener);
     }
@@ -70,12 +70,12 @@ public record GatewayOptions(
     }
 
     /**
-     * How long the gateway waits.
+     * The timeouts and reconnect delays of a gateway.
      *
      * @param connectTimeout for the connection and its handshake
      * @param commandTimeout for a reply
-     * @param shortestRetry pause after the first failed connection; doubles with every further one
-     * @param longestRetry what the pause grows to
+     * @param shortestRetry delay after the first failed connection; doubles with every further failure
+     * @param longestRetry upper limit of that delay
      */
     public record GatewayLimits(
             Duration connectTimeout, Duration commandTimeout, Duration shortestRetry, Duration longestRetry) {
@@ -87,7 +87,7 @@ public record GatewayOptions(
         public static final GatewayLimits REMOTE = new GatewayLimits(
                 Duration.ofSeconds(4), Duration.ofSeconds(4), Duration.ofMillis(100), Duration.ofSeconds(5));
 
-        /** The limits for operations on remote nodes: behind a MIGRATE of a big key everything else waits for long. */
+        /** The limits for operations on remote nodes. The command timeout is long, because a MIGRATE of a big key blocks all other commands. */
         public static final GatewayLimits OPERATION = new GatewayLimits(
                 Duration.ofSeconds(4), Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofSeconds(5));
         /** Returns a copy with another timeout for replies. */
@@ -98,17 +98,17 @@ public record GatewayOptions(
         /** Commands that may wait for a reply of one node before further ones are answered as unreachable. */
         static final int PENDING_COMMANDS = 1024;
 
-        /** So many commands in a row without an answer, and the connection is made anew: its other end may be gone without a word. */
+        /** After this many consecutive commands without a reply, the gateway reconnects: the other end may be gone without closing the connection. */
         static final int MAX_UNANSWERED_COMMANDS = 6;
     }
 
-    /** The way to a node: directly, or through something in between. */
+    /** Routes connections to nodes, either directly or through an intermediary such as an SSH server. */
     public interface Tunnel extends AutoCloseable {
         /** No tunnel: every node is where its address says. */
         Tunnel NONE =
                 node -> CompletableFuture.completedFuture(InetSocketAddress.createUnresolved(node.host(), node.port()));
 
-        /** Where to connect to in order to reach the node; fails with {@link TroubleException} if there is no way. Never blocks. */
+        /** Returns the socket address at which to reach the node; fails with {@link TroubleException} if there is no route. Never blocks. */
         CompletionStage<InetSocketAddress> route(NodeAddress node);
 
         @Override

@@ -15,14 +15,14 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out {@link SlotRelay}s between two nodes. One worker leaves the source time for its clients while the target takes the copies. If the source has no
- * other clients, a second worker uses that time.
+ * Copies slots from one node to another through this process ({@link SlotRelay}). With one worker, the source can serve its clients while the target stores the
+ * copies. If the source has no other clients, a second worker uses that time.
  */
 final class KeyRelay implements AutoCloseable {
     private final RelayWorker first;
     private final RelayWorker second;
 
-    /** Both where they are reached. */
+    /** Source and target are the addresses at which the nodes are reachable. */
     KeyRelay(GatewayOptions options, NodeAddress source, NodeAddress target) {
         this.first = new RelayWorker(options, source, target);
         this.second = new RelayWorker(options, source, target);
@@ -41,7 +41,7 @@ final class KeyRelay implements AutoCloseable {
                 .thenApply(done -> batch.outcomes());
     }
 
-    /** Logs have two commands at the source for each slot ({@link SlotRelay#atSource}), and both get the outcome of the slot. */
+    /** Repeats the outcome of each slot twice, because the logs show two source commands per slot ({@link SlotRelay#atSource}). */
     static List<NodeReply> perCommand(List<NodeReply> outcomes) {
         return outcomes.stream().flatMap(one -> Stream.of(one, one)).toList();
     }
@@ -59,7 +59,7 @@ final class KeyRelay implements AutoCloseable {
         second.close();
     }
 
-    /** One {@link SlotRelay}, handed out group by group to free workers. After a loss no other group begins. For several threads. */
+    /** Splits one {@link SlotRelay} into groups of slots for free workers. After a group is lost, no further group starts. Thread-safe. */
     static final class RelayBatch {
         private final SlotRelay relay;
         private Portion portion = Portion.BESIDE_CLIENTS;
@@ -72,11 +72,11 @@ final class KeyRelay implements AutoCloseable {
         }
 
         /**
-         * What the source is asked for at once. With more its clients wait longer, with less it writes more to its disk.
+         * Limits of one request to the source. Larger values make its clients wait longer; smaller ones make it write more to its disk.
          *
-         * @param slots most that are released together
-         * @param keys most that they have, unless one slot has more
-         * @param reads slots that are read one after the other without a pause
+         * @param slots maximum number of slots that are released together
+         * @param keys maximum number of keys in them, unless a single slot has more
+         * @param reads number of slots that are read in a row without a pause
          */
         record Portion(int slots, int keys, int reads) {
             static final Portion BESIDE_CLIENTS = new Portion(16, 140, 1);
@@ -97,7 +97,7 @@ final class KeyRelay implements AutoCloseable {
             return portion == Portion.ALONE && hasMore();
         }
 
-        /** Slots that go over together, and what became of the first of them. Belongs to the thread that took it. */
+        /** Slots that are moved together, and the outcomes known so far, in the same order. Only the thread that took the group uses it. */
         record Group(List<SlotRelay.Load> loads, List<NodeReply> outcomes) {}
 
         NodeId owner() {
@@ -108,7 +108,7 @@ final class KeyRelay implements AutoCloseable {
             return loss == null && next < relay.loads().size();
         }
 
-        /** Nothing when all have begun, or one was lost. */
+        /** Returns the next group of slots, or empty if all slots have started or a group was lost. */
         synchronized Optional<Group> take() {
             if (!hasMore()) {
                 return Optional.empty();
@@ -127,7 +127,7 @@ final class KeyRelay implements AutoCloseable {
             return Optional.of(group);
         }
 
-        /** The fate of the rest of the group is unknown; the first reason holds for all that are lost. */
+        /** Marks the remaining slots of the group as lost: their outcome is unknown. All lost slots get the reason of the first loss. */
         synchronized void lose(Group group, NodeReply why) {
             loss = loss == null ? why : loss;
             while (group.outcomes().size() < group.loads().size()) {

@@ -37,12 +37,12 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Connections of the window, by lettuce: few threads watch any number of nodes for hours. */
+/** The transport of the window, based on lettuce: a few threads can poll any number of nodes for hours. */
 final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
     private static final int MAX_ATTEMPTS = 100;
-    /** One timer serves all deployments, because a timer wakes ten times a second. Each has its own threads otherwise, so that none waits for another. */
+    /** One timer serves all deployments, because a timer wakes ten times a second. All other threads are per deployment, so that none waits for another. */
     private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
     private final GatewayOptions options;
@@ -70,7 +70,7 @@ final class LettuceTransport implements Transport {
     private static ClientOptions clientOptions(GatewayOptions options) {
         ClientOptions.Builder builder = ClientOptions.builder()
                 .autoReconnect(false)
-                // a user of ACLs need not be allowed to PING
+                // an ACL user may lack the permission to PING
                 .pingBeforeActivateConnection(false)
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
                 .protocolVersion(ProtocolVersion.RESP2)
@@ -107,13 +107,13 @@ final class LettuceTransport implements Transport {
                 });
     }
 
-    /** In milliseconds. Lettuce ends what takes too long itself; this is the limit for commands that it forgets. */
+    /** Returns the fallback timeout of a batch in milliseconds. Lettuce has its own timeout; this one covers commands that lettuce loses. */
     private long longest(List<NodeCommand> commands) {
         long own = commands.stream().mapToLong(DirectSocket::ownMillis).max().orElse(0);
         return options.limits().commandTimeout().toMillis() + own + GRACE_MILLIS;
     }
 
-    /** All of them in one write. */
+    /** Sends all commands in one write and collects their replies. */
     private static CompletionStage<List<NodeReply>> dispatch(
             StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands) {
         List<AsyncCommand<byte[], byte[], NodeReply>> batch = new ArrayList<>(commands.size());
@@ -135,8 +135,8 @@ final class LettuceTransport implements Transport {
     }
 
     /**
-     * Lettuce forgets commands that it gets while the server closes the connection. Sentinels close all connections of a new master, which would then seem to
-     * hang until the timeout.
+     * Runs {@code fail} if the connection closes before the replies arrive, because lettuce loses commands that it gets during the close. Sentinels close all
+     * connections of a new master, which would otherwise seem to hang until the timeout.
      */
     private static void onceClosed(
             StatefulRedisConnection<?, ?> connection, CompletableFuture<Void> replies, Runnable fail) {
@@ -199,8 +199,8 @@ final class LettuceTransport implements Transport {
     }
 
     /**
-     * A node that only other nodes have named must first show that it wants a password. The login is not left to lettuce's greeting: there a refusal races
-     * the end of the connection, and may get lost.
+     * Logs in. A node that only other nodes have listed must first show that it requires a password. Lettuce's own handshake is not used: there a refusal races with
+     * the close of the connection, and may get lost.
      */
     private CompletionStage<Void> logIn(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
         SecretSupplier secrets = options.secrets();
@@ -234,7 +234,7 @@ final class LettuceTransport implements Transport {
                 });
     }
 
-    /** A connection that comes too late is closed. */
+    /** Connects within twice the connect timeout. A connection that succeeds later is closed. */
     private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connectInTime(NodeAddress node) {
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> attempt =
                 client.connectAsync(ByteArrayCodec.INSTANCE, uri(node)).toCompletableFuture();
@@ -259,7 +259,7 @@ final class LettuceTransport implements Transport {
         return uri.build();
     }
 
-    /** Lettuce asks where a node is; the way there was found just before. TLS goes on talking to the node's own name. */
+    /** Gives lettuce the socket address of a node from the route that was determined just before. TLS still uses the node's own name. */
     private static final class RouteResolver extends SocketAddressResolver {
         private final Map<String, InetSocketAddress> ways;
 
@@ -274,7 +274,7 @@ final class LettuceTransport implements Transport {
         }
     }
 
-    /** The time for a reply, and what the command may take at the server on top of it. */
+    /** The timeout of a command: the command timeout, plus the time that the command may take on the server. */
     private static final class Timeout extends TimeoutOptions.TimeoutSource {
         private final GatewayLimits limits;
 

@@ -24,42 +24,41 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Decides which addresses get the password that only other servers have named. An address that a person named gets it, and so does one that got it before.
- *
+ * Decides whether an address that was only learned from other servers may receive the password. Addresses that the user named, or that received it before, are
+ * trusted.
  * <ul>
- *   <li>In a cluster, more than half of the members must list an address. The list of a single node is enough for one address, which then tells its own.
- *   <li>Outside a cluster a replica knows only its master, so that there is no majority. Two servers must name an address; the word of one is enough for one
- *       address at a time. The next one has to wait until that has shown that it belongs to the others.
- * </ul>
- *
- * One server that lies, or that was named by mistake, therefore gives the password away to one address. This holds even if the server at that address says
- * that it is loading its data: a false one could say so, too. Until it is ready, the others wait; a user who names a second member helps.
+ * <li>In a cluster, more than half of the members must list an address. If only one member's list is known, it is enough for one address, which then reports its own
+ * list.
+ * <li>Outside a cluster there is no majority, because a replica knows only its master. Two servers must list an address. One server is enough for one address at a
+ * time, which is on trial until it has shown that it belongs to the deployment.
+ * </ul> A server that lies, or that was named by mistake, can therefore leak the password to one address only. This holds even if the server at that address reports
+ * that it is loading its data, because a fake server could say so too. Until it is ready, the other addresses wait, unless the user names a second member.
  */
 final class MemberTrust {
-    /** The newest lists count: a new member is listed by few old ones. */
+    /** Only this many of the newest node lists count, because few old lists contain a new member. */
     private static final int MAX_LISTS = 15;
 
     private final Duration timeout;
     private final Set<String> trusted = new HashSet<>();
     private final Map<String, Listed> lists = new LinkedHashMap<>();
-    /** Also those that do not count any more: an address that only an old list has was named by no person. */
+    /** The latest list of every node, including lists that no longer count. An address that is only in an old list must not pass as named by the user. */
     private final Map<String, Listed> everHeard = new HashMap<>();
 
-    /** Named by no person and listed by no server, and whether it may be tried all the same. */
+    /** Guessed addresses that neither the user named nor a server lists. The value says whether the address may be tried anyway. */
     private final Map<String, Boolean> unlisted = new HashMap<>();
 
     private final Map<String, CompletableFuture<Void>> waiting = new LinkedHashMap<>();
-    /** Got the password on the word of one server, and has not shown yet that it belongs to it. */
+    /** The address that received the password because a single server listed it, and has not yet shown that it belongs to the deployment. */
     private volatile Optional<String> onTrial = Optional.empty();
 
     private boolean isOn;
 
-    /** @param timeout for the lists of others */
+    /** @param timeout how long to wait for other nodes to list an address */
     MemberTrust(Duration timeout) {
         this.timeout = timeout;
     }
 
-    /** What a node lists; looked at only when a new address asks. */
+    /** The node list that one node reported. Its addresses are computed only when a new address must be checked. */
     private static final class Listed {
         private final ClusterTopology view;
         private final Set<String> histories;
@@ -86,7 +85,7 @@ final class MemberTrust {
         }
     }
 
-    /** From now on all other addresses need the word of members. */
+    /** Trusts the addresses that the user named, and turns the check on: from now on, members must confirm all other addresses. */
     synchronized void named(Collection<NodeAddress> addresses) {
         addresses.forEach(address -> trusted.add(address.hostAndPort()));
         isOn = true;
@@ -107,10 +106,10 @@ final class MemberTrust {
     }
 
     /**
-     * What a node lists.
+     * Records the node list that a node reported, and re-checks the waiting addresses.
      *
-     * @param histories ids of its data: a replica has those of its master, under any address
-     * @param routes where the listed nodes are reached
+     * @param histories the node's replication ids: a replica has those of its master, under any address
+     * @param routes maps the listed nodes to reachable addresses
      */
     synchronized void heard(NodeAddress by, ClusterTopology view, Set<String> histories, AddressMap routes) {
         if (!isOn) {
@@ -136,7 +135,7 @@ final class MemberTrust {
                 || one.addresses().stream().anyMatch(known -> !known.equals(address) && other.has(known));
     }
 
-    /** Done when the node may get the password; fails with {@link TroubleKind#NOT_CONFIRMED} if too few others list it in time. */
+    /** Completes when the node may receive the password; fails with {@link TroubleKind#NOT_CONFIRMED} if too few other nodes list it in time. */
     CompletionStage<Void> confirmed(NodeAddress node) {
         String address = node.hostAndPort();
         CompletableFuture<Void> answer;

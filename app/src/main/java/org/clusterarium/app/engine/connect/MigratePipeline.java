@@ -16,9 +16,9 @@ import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Sends one node what holds it up, group after group, over a connection and from a thread of its own. A server works off all that it has read of a
- * connection before it looks at another client: what arrives together is one long pause for all others. So the next group leaves when the one
- * before is answered, and earlier only if the way there and back takes more than half as long as a group.
+ * Sends blocking commands such as MIGRATE to one node, group by group, on its own connection and thread. A server executes all commands it has read from a
+ * connection before it serves another client, so a large batch stalls all others. The next group is therefore sent only after the previous one is answered. Groups
+ * overlap only if the round trip takes more than half as long as a group.
  */
 final class MigratePipeline implements AutoCloseable {
     private static final int MAX_AT_ONCE = 16;
@@ -27,12 +27,12 @@ final class MigratePipeline implements AutoCloseable {
     private final GatewayOptions options;
     private final DirectConnector connector;
     private final ExecutorService thread;
-    /** What a group takes the server. */
+    /** Estimated time that the server needs for one group. */
     private long groupNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
     private volatile long ownMillis;
 
-    /** @param node where it is reached */
+    /** @param node the address at which the node is reachable */
     MigratePipeline(GatewayOptions options, NodeAddress node) {
         this.options = options;
         this.connector = new DirectConnector(options, node);
@@ -40,7 +40,7 @@ final class MigratePipeline implements AutoCloseable {
                 Thread.ofPlatform().name("keys-" + node.hostAndPort()).daemon().unstarted(task));
     }
 
-    /** How long the node may be held up by what is under way now, milliseconds; 0 for nothing. */
+    /** Returns for how many milliseconds the commands in flight may block the node; 0 if there are none. */
     long ownMillis() {
         return ownMillis;
     }
@@ -77,10 +77,10 @@ final class MigratePipeline implements AutoCloseable {
             groups.get(0).forEach(next::add);
             while (answered < sent || isWell && sent < groups.size()) {
                 while (isWell && sent < groups.size() && sent - answered < window) {
-                    // counted before: what was written in part may have arrived
+                    // count before writing: a partly written group may have arrived
                     sent++;
                     socket.write(next);
-                    // while the node works, not while it waits
+                    // encode the next group while the node is busy, so that it does not wait for us
                     if (sent < groups.size()) {
                         groups.get(sent).forEach(next::add);
                     }
@@ -110,11 +110,11 @@ final class MigratePipeline implements AutoCloseable {
 
     private void measure(int groups, int window, long nanos, long roundTripNanos) {
         long each = nanos / groups;
-        // either the node was always busy, or it waited while all that was permitted was under way
+        // either the node was always busy, or it was idle while the window was full
         groupNanos = Math.max(MIN_NANOS, Math.min(each, window * each - roundTripNanos));
     }
 
-    /** What is under way is answered as lost. */
+    /** Closes the connection. Commands in flight get a reply that marks them as lost. */
     @Override
     public void close() {
         connector.close();

@@ -10,8 +10,8 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one connection to a node: made when first wanted, made again when lost, with a growing pause between attempts that fail. During
- * a pause the last failure is the answer, so that asking a dead node costs nothing.
+ * The single connection to a node. It is opened on first use and reopened after a loss, with exponential backoff. During the backoff, calls fail at once with the
+ * last failure, so polling a dead node costs nothing.
  */
 final class NodeLink {
     /** The longest pause for a node that was connected before, so that its return is seen within a second. */
@@ -39,7 +39,7 @@ final class NodeLink {
         this.longestPause = limits.longestRetry();
     }
 
-    /** The connection, when it is there; fails with the reason of the last failed attempt. */
+    /** Returns the connection, and opens it if needed. During the backoff, the stage fails with the reason of the last attempt. */
     synchronized CompletionStage<StatefulRedisConnection<byte[], byte[]>> connection() {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("The connection was closed"));
@@ -55,7 +55,7 @@ final class NodeLink {
         return attempt;
     }
 
-    /** Commands that go unanswered one after the other end the connection: a host that lost its power says no goodbye. */
+    /** Counts consecutive timeouts and closes the connection after too many, because a host that lost power never closes it. */
     synchronized void answered(boolean inTime) {
         unanswered = inTime ? 0 : unanswered + 1;
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;

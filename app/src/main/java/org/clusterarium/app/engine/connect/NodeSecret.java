@@ -10,7 +10,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** What AUTH needs. Its text reveals nothing. */
+/** The user name and password for AUTH. {@code toString} hides both. */
 public final class NodeSecret {
     private final Optional<String> user;
     private final char[] password;
@@ -27,7 +27,7 @@ public final class NodeSecret {
     }
 
     /**
-     * What a person gave: a user without a password may be one that needs none ({@code nopass}). Empty if neither was given.
+     * Returns the login that the user entered, or empty if both parts are missing. A user name without a password is valid ({@code nopass}).
      *
      * @param user empty for the default user
      */
@@ -46,9 +46,9 @@ public final class NodeSecret {
     }
 
     /**
-     * Checks the reply of a server that was asked without this login: it must speak RESP and want a login.
+     * Checks the reply to a command sent without login: the server must speak RESP and, unless a user name is set, require a password.
      *
-     * @throws TroubleException if it is not to get the password
+     * @throws TroubleException if the server must not receive the password
      */
     void requireWanted(NodeReply reply) throws TroubleException {
         if (reply instanceof NodeReply.Unreachable lost) {
@@ -86,12 +86,12 @@ public final class NodeSecret {
 
         Optional<NodeSecret> secretFor(NodeAddress node);
 
-        /** Whether only other nodes have named the node so far. It then shows that it wants a password before it gets one. */
+        /** Whether the node is only known from the lists of other nodes. It must then show that it requires a password before it receives one. */
         default boolean isDoubtful(NodeAddress node) {
             return false;
         }
 
-        /** As {@link #secretFor}, when it is certain that the node may have it; fails with a {@link TroubleException} if it may not. */
+        /** Like {@link #secretFor}, but completes only once the node is confirmed as trusted; fails with a {@link TroubleException} otherwise. */
         default CompletionStage<Optional<NodeSecret>> confirmedFor(NodeAddress node) {
             return CompletableFuture.completedStage(secretFor(node));
         }

@@ -10,9 +10,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * A few commands on a connection that is there for them alone, as a command line has it. Only for servers of labs: there is no policy and no log.
+ * Sends a few commands over a new connection and closes it, like redis-cli. Only for lab servers: there is no allow-list and no log.
  *
- * @param tunnel the way to the servers of the lab
+ * @param tunnel the route to the servers of the lab
  */
 public record OneShotClient(Tunnel tunnel) {
 

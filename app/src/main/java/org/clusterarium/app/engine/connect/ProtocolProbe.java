@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Finds out what a server speaks that cannot be talked to: one that expects TLS answers anything else with an alert record (RFC 8446, 6:
- * content type 21), one that speaks plain RESP answers PING. Without a password, and without anything that could change a server.
+ * Detects whether a server expects TLS or plain RESP, after a connection has failed. A TLS server answers malformed input with an alert record (RFC 8446, 6: content
+ * type 21); a RESP server answers PING. The probes send no password and cannot change a server.
  */
 public final class ProtocolProbe {
     private static final byte ALERT = 21;
     private static final byte HANDSHAKE = 22;
-    /** A client hello without content: malformed, which is worth an alert. */
+    /** An empty TLS ClientHello. It is malformed, so a TLS server replies with an alert. */
     private static final byte[] HELLO = {HANDSHAKE, 3, 1, 0, 4, 1, 0, 0, 0};
 
     private static final byte[] PING = "PING\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -9,17 +9,14 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/**
- * Asks a server for its data as a replica would that does not stay, as {@code redis-cli --rdb} does: SYNC, and then an RDB file whose length
- * stands before it, or whose end is told by a mark. Blocks.
- */
+/** Downloads an RDB snapshot from a server with SYNC, as {@code redis-cli --rdb} does. The file is either preceded by its length or ends with an EOF mark. Blocks. */
 public final class RdbDownload {
-    /** Between two bytes; a server that has yet to write the file sends an empty line now and then. */
+    /** Maximum time between two bytes. A server that is still writing the file sends empty lines as keep-alives. */
     private static final int SILENCE_MILLIS = 60_000;
 
     /**
-     * A server with more memory in use may send its data without a file on its disk. Before that it waits for other replicas, by default for 5 s: with less
-     * memory it has written the file sooner.
+     * Used memory from which a diskless transfer is offered. The server then first waits for other replicas (5 s by default), so with less memory a file on disk is
+     * faster.
      */
     static final long LARGE_BYTES = 1L << 30;
 
@@ -37,9 +34,9 @@ public final class RdbDownload {
     }
 
     /**
-     * Asks for the data, and receives them. Returns their size in bytes.
+     * Requests the snapshot and writes it to the sink. Returns its size in bytes.
      *
-     * @param largeBytes of memory from which on the server need not write a file
+     * @param largeBytes used memory from which a diskless transfer is offered
      */
     long to(OutputStream sink, long largeBytes) throws IOException {
         socket.timeout(SILENCE_MILLIS);
@@ -89,7 +86,7 @@ public final class RdbDownload {
         return length;
     }
 
-    /** The last bytes are held back: they may be the mark. */
+    /** Copies the data up to the EOF mark and returns their size. The last bytes are held back, because they may be the mark. */
     private long untilMark(OutputStream sink, byte[] mark) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES + MARK_BYTES];
         int held = 0;

@@ -16,7 +16,7 @@ import org.clusterarium.model.deployment.CommandText;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 
-/** The last commands of one gateway, in memory. Polls have a budget of their own: they would push out everything else. */
+/** The most recent commands of one gateway, in memory. Polls have their own buffer, because they would push out everything else. */
 public final class RecentCommands implements CommandLog, ExchangeListener {
     private static final int BUDGET = 2_000;
     private static final int WATCHING_BUDGET = 500;
@@ -68,7 +68,7 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
                 .toList();
     }
 
-    /** A list of keys asks four questions about each of 1,000 keys. */
+    /** Whether the command counts as a poll. Key metadata commands do, because listing keys sends four of them for each of 1,000 keys. */
     private static boolean isPoll(Exchange exchange) {
         return exchange.watching() || KEY_FACTS.contains(exchange.command().words());
     }

@@ -22,16 +22,19 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The commands of a {@link SlotRelay}, and the questions whether a server and its user can take part. The Lua scripts are the files {@code relay-*.lua}
- * beside this class.
+ * The commands of a {@link SlotRelay}, and the checks whether a server and its user support relaying. The Lua scripts are the files {@code relay-*.lua} beside this
+ * class.
  */
 public final class RelayCommands {
-    /** To be sent together; {@link #shownBy} takes the replies. */
+    /** Commands that check for relay support. Send them together and pass the replies to {@link #shownBy}. */
     public static final List<NodeCommand> QUESTIONS = List.of(
             NodeCommand.of("COMMAND", "INFO", "watch", "cluster|setslot"),
             NodeCommand.of("EVAL", script("rights"), "0"));
 
-    /** To be asked before: {@link #versionSupportsRelay} takes the reply. Scripts of ours would count as those of clients ({@link KnownDefect#TRANSACTIONS_TORN}). */
+    /**
+     * The version check, for {@link #versionSupportsRelay}. Send it before the others: our scripts would count as those of clients
+     * ({@link KnownDefect#TRANSACTIONS_TORN}).
+     */
     public static final NodeCommand FIRST_QUESTION = NodeCommand.of("INFO", "server");
 
     private static final byte[] READ = bytes(script("read"));
@@ -44,7 +47,7 @@ public final class RelayCommands {
 
     private RelayCommands() {}
 
-    /** Servers before 7.0 do not tell, and are taken for such as cannot. */
+    /** Whether the replies show that the server and the user can relay. Servers before 7.0 do not report this, and count as unable. */
     public static boolean shownBy(List<NodeReply> replies) {
         return replies.size() == QUESTIONS.size()
                 && replies.get(0) instanceof NodeReply.Array commands
@@ -52,7 +55,7 @@ public final class RelayCommands {
                 && replies.get(1).equals(NodeReply.Text.OK);
     }
 
-    /** Whether its version can take part at all. Java nodes could, but labs are there to show MIGRATE and ASK. */
+    /** Whether the server's version supports relaying. Java nodes are excluded on purpose, because labs are meant to show MIGRATE and ASK. */
     public static boolean versionSupportsRelay(NodeReply info) {
         InfoReply server = InfoReply.of(info);
         return server.text("clusterarium_version").isEmpty()
@@ -73,7 +76,7 @@ public final class RelayCommands {
                         && known.items().stream().allMatch(NodeReply.Array.class::isInstance);
     }
 
-    /** Begins to watch the keys and reads them; two replies, of which {@link #copy} takes the second. */
+    /** Returns the two commands that WATCH and read the keys of a slot. Pass the second reply to {@link #copy}. */
     static List<NodeCommand> read(Load load) {
         Stream<byte[]> count = Stream.of(bytes(Integer.toString(load.keys().size())));
         return List.of(
@@ -81,10 +84,10 @@ public final class RelayCommands {
     }
 
     /**
-     * Adds what the target has to be told for copies of all keys that there were.
+     * Adds a RESTORE command to the target's buffer for each key that still existed when it was read.
      *
-     * @param dumped what DUMP would say of a string
-     * @return the keys, one command for each; none if there are none to be had
+     * @param dumped converts a string value into its DUMP payload
+     * @return the copied keys, one for each command; none if the read failed
      */
     static Load copy(Load load, NodeReply read, UnaryOperator<byte[]> dumped, CommandBuffer toTarget) {
         List<NodeReply> items = read.items();
@@ -99,7 +102,7 @@ public final class RelayCommands {
                 toTarget.begin(4);
                 toTarget.word(RESTORE);
                 toTarget.word(key);
-                // as MIGRATE does: what has less than a millisecond left shall not live for ever
+                // as in MIGRATE: a TTL below one millisecond must not become 0, which means no expiry
                 toTarget.word(
                         life instanceof NodeReply.Int left ? bytes(Long.toString(Math.max(1, left.value()))) : FOREVER);
                 toTarget.word(dump);
@@ -109,7 +112,7 @@ public final class RelayCommands {
         return new Load(load.slot(), copied);
     }
 
-    /** Empty for a key that was gone. */
+    /** Returns the DUMP payload, or an empty array if the key no longer existed. */
     private static byte[] dump(NodeReply value) {
         return value instanceof NodeReply.Array one && one.items().get(0) instanceof NodeReply.Text dump
                 ? dump.bytes()
@@ -117,9 +120,9 @@ public final class RelayCommands {
     }
 
     /**
-     * Lets slots go, unless a key has changed since it was read; three replies, of which {@link #outcomes} takes the last.
+     * Returns the three commands that release slots at the source, unless a key has changed since it was read. Pass the last reply to {@link #outcomes}.
      *
-     * @param copied all keys that they had; those that were gone when they were read still are
+     * @param copied all keys of the slots; keys that were missing at the read are still missing
      */
     static List<NodeCommand> release(NodeId owner, List<Load> copied) {
         Stream<byte[]> slots = copied.stream()
@@ -133,7 +136,7 @@ public final class RelayCommands {
     }
 
     /**
-     * What became of slots that were to be released, in their order; {@link SlotRelay#DECLINED} leaves copies at the target.
+     * Returns the outcome of the release for each slot, in order. With {@link SlotRelay#DECLINED}, the copies are still at the target.
      *
      * @param exec the reply to EXEC
      */
@@ -152,7 +155,7 @@ public final class RelayCommands {
                 EVAL, Stream.concat(Stream.of(script), arguments).toList());
     }
 
-    /** Without comments and indents, because the server hashes the whole text for each slot. */
+    /** Loads a Lua script without its comments and indentation, because the server hashes the whole text for each slot. */
     private static String script(String name) {
         try (InputStream file =
                 Objects.requireNonNull(RelayCommands.class.getResourceAsStream("relay-" + name + ".lua"))) {

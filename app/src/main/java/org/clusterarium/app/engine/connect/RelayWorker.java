@@ -23,23 +23,23 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Carries slots from one node to another, over connections and from a thread of its own. The source reads one slot after the other and can serve its
- * clients between; then it releases a few together.
+ * Moves slots from one node to another through this process, with its own thread and connections. The source reads slot after slot and can serve its clients in
+ * between; then it releases several slots together.
  */
 final class RelayWorker implements AutoCloseable {
-    /** Slots whose copies leave together. */
+    /** Number of slots whose copies are sent to the target in one write. */
     private static final int COPIED_TOGETHER = 2;
-    /** Below this way there and back MIGRATE is not quicker. */
+    /** Relaying is used only below this round-trip time, where MIGRATE is not faster. */
     private static final long NEAR_NANOS = 500_000;
 
-    /** After so long the target may not be any more what it was when it took the copies: this computer may have slept. */
+    /** Maximum age of the copies at the release. After a longer time, for example if this computer slept, the target may have changed. */
     private static final long FRESH_MILLIS = 1_000;
 
     private static final int LOOKS = 3;
     private static final long POLL_NANOS = 1_000_000;
 
     private static final List<NodeCommand> UNWATCH = List.of(NodeCommand.of("UNWATCH"));
-    /** So many connections are not kept without use. */
+    /** Idle connections and the thread are closed after this time. */
     private static final long IDLE_SECONDS = 5;
 
     private final GatewayOptions options;
@@ -51,7 +51,7 @@ final class RelayWorker implements AutoCloseable {
     private long nextPollNanos = System.nanoTime();
     private int batches;
 
-    /** Both nodes where they are reached. */
+    /** Source and target are the addresses at which the nodes are reachable. */
     RelayWorker(GatewayOptions options, NodeAddress source, NodeAddress target) {
         this.options = options;
         this.source = new DirectConnector(options, source);
@@ -91,7 +91,7 @@ final class RelayWorker implements AutoCloseable {
                 && RelayCommands.shownBy(ask(node, RelayCommands.QUESTIONS));
     }
 
-    /** Ends the connections if nothing more is wanted for a while. */
+    /** Schedules closing the connections unless more work arrives within the idle time. */
     private void restSoon() {
         int known = ++batches;
         CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::later)
@@ -113,7 +113,7 @@ final class RelayWorker implements AutoCloseable {
         target.disconnect();
     }
 
-    /** Finds out, once a second, whether others use the source: to be done while this process sends it nothing. */
+    /** Checks, at most once a second, whether other clients use the source, and passes that to the batch. This process must send it nothing meanwhile. */
     CompletableFuture<Void> look(RelayBatch batch) {
         return CompletableFuture.runAsync(
                 () -> {
@@ -130,7 +130,7 @@ final class RelayWorker implements AutoCloseable {
                 thread);
     }
 
-    /** At each look: a single burst may belong to the operation itself. A server that may not tell is taken for busy. */
+    /** Whether other clients sent commands in every sample; a single burst may come from the operation itself. A server that denies INFO counts as busy. */
     private static boolean hearsOfOthers(DirectSocket node) throws IOException {
         long before = commands(node);
         for (int look = 0; look < LOOKS; look++) {
@@ -144,7 +144,7 @@ final class RelayWorker implements AutoCloseable {
         return true;
     }
 
-    /** All that it has carried out so far, the question included; 0 if it does not tell. */
+    /** Returns the server's total_commands_processed, which counts our INFO commands too; 0 if it is not reported. */
     private static long commands(DirectSocket node) throws IOException {
         return InfoReply.of(node.ask(NodeCommand.of("INFO", "stats")))
                 .number("total_commands_processed")
@@ -156,7 +156,7 @@ final class RelayWorker implements AutoCloseable {
         return CompletableFuture.runAsync(() -> work(batch), thread);
     }
 
-    /** As {@link #carryOut}, where the source has no other clients, and only once connected: the nodes may have no room for more clients. */
+    /** Like {@link #carryOut}, for the second worker. It joins only if the source has no other clients and both nodes accept its connections. */
     CompletableFuture<Void> help(RelayBatch batch) {
         return CompletableFuture.runAsync(
                 () -> {
@@ -167,7 +167,7 @@ final class RelayWorker implements AutoCloseable {
                             work(batch);
                         }
                     } catch (IOException | RuntimeException notWelcome) {
-                        // the other does it alone
+                        // the first worker continues alone
                         disconnect();
                     }
                 },
@@ -199,7 +199,7 @@ final class RelayWorker implements AutoCloseable {
         release(batch, group, sent, taken, age >= 0 && age < FRESH_MILLIS);
     }
 
-    /** What the target was sent of each slot. */
+    /** Reads the slots from the source and sends copies to the target. Returns the keys that were sent, per slot. */
     private List<Load> copy(RelayBatch batch, List<Load> group) throws IOException {
         DirectSocket from = ready(source);
         DirectSocket to = ready(target);
@@ -241,7 +241,7 @@ final class RelayWorker implements AutoCloseable {
         return socket;
     }
 
-    /** Those together of which the target has all, for after each look at its clients a server writes down which slots have changed. */
+    /** Releases the fully copied slots in one transaction, because a server saves its changed slots once per event loop cycle. Drops the copies of declined slots. */
     private void release(RelayBatch batch, RelayBatch.Group group, List<Load> sent, List<Load> taken, boolean isFresh)
             throws IOException {
         List<Load> whole = new ArrayList<>();

@@ -36,16 +36,16 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * The gateway: lettuce for observers, {@link SocketTransport} for operations; RESP2, so that every server version answers in the same shape. Stages
- * complete on the threads of the connections.
+ * The gateway to real servers. It uses lettuce for observing and {@link SocketTransport} for operations. It speaks RESP2, so that all server versions reply in the
+ * same format. Stages complete on the threads of the connections.
  */
 public final class ServerGateway implements ClusterGateway, WorkGateway {
     private static final NodeCommand SYNC = NodeCommand.of("SYNC");
 
     private static final NodeReply NOT_SENT = new NodeReply.Error("NOTSENT something before it failed");
-    /** A server takes seconds for a very large value. The same writer would fail at it again and again. */
+    /** Minimum timeout when restoring keys. A server needs seconds for a very large value, and with a shorter timeout every retry would fail. */
     private static final long WRITE_TIMEOUT_MILLIS = 30_000;
-    /** In the window, a person ends what takes too long. */
+    /** Timeout for commands typed in the window, where the user can cancel a command that takes too long. */
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
     private final MemberTrust trust;
@@ -88,9 +88,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     /**
-     * From now on the password goes to these addresses, and to others that only nodes have named if enough members list them.
+     * From now on sends the password only to these addresses, and to addresses that enough members list.
      *
-     * @param named by a person, or reached in an earlier session
+     * @param named addresses that the user named, or that were reached in an earlier session
      */
     public void trustOnly(Collection<NodeAddress> named) {
         trust.named(named);
@@ -99,7 +99,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                 .toList());
     }
 
-    /** How long a command line waits for a reply from now on: not long while it looks around, because a server that hangs is to be named soon. */
+    /** Sets the reply timeout of the command line. It is short during discovery, so that a hanging server is reported soon. */
     public void timeout(Duration timeout) {
         direct.timeout(timeout);
     }
@@ -109,7 +109,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return mode;
     }
 
-    /** Holds for every command sent from now on. */
+    /** Sets the mode for all commands that are sent from now on. */
     public void switchTo(ConnectionMode newMode) {
         mode = newMode;
     }
@@ -118,12 +118,12 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return routes;
     }
 
-    /** Where nodes are reached from now on; connections that exist stay. */
+    /** Sets the address map for future commands. Existing connections stay open. */
     public void routes(AddressMap newRoutes) {
         routes = newRoutes;
     }
 
-    /** {@inheritDoc} Connections to it are made anew. */
+    /** {@inheritDoc} Existing connections to the server are reopened. */
     @Override
     public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
         logins.set(server, secret);
@@ -142,7 +142,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         polling.hangUp(server);
     }
 
-    /** Sends to where the node that announces the address is reached, as {@link #routes()} says. */
+    /** Sends a command to the node with this announced address. {@link #routes()} gives the address at which it is reachable. */
     @Override
     public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
         return single.send(node, command);
@@ -167,7 +167,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return Optional.of(Subscription.begin(options, server, command, heard));
     }
 
-    /** {@inheritDoc} Its commands are marked. */
+    /** {@inheritDoc} Its commands are logged as polls. */
     @Override
     public ClusterGateway forPolling() {
         return new View(CommandPolicy::permitsLook, true, polling);
@@ -178,13 +178,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new View(CommandPolicy::permits, true, direct);
     }
 
-    /** {@inheritDoc} What they may do {@link CommandPolicy#permitsStep} says. */
+    /** {@inheritDoc} {@link CommandPolicy#permitsStep} decides which commands are allowed. */
     @Override
     public ClusterGateway forSteps() {
         return new View(CommandPolicy::permitsStep, false, direct);
     }
 
-    /** The gateway for a person who has asked to see or change single keys. Not by lettuce, which keeps the answers to a transaction for itself. */
+    /** The gateway for viewing or changing single keys. It does not use lettuce, which would intercept the replies within a transaction. */
     public ClusterGateway onKeys() {
         return new View(CommandPolicy::permitsOnKey, false, direct);
     }
@@ -201,7 +201,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new TypedView(traits, new SingleUseTransport(options, typedTimeout));
     }
 
-    /** Over a connection of its own; the server may have to fork for it, so that it is not for modes that only observe. */
+    /** Downloads over a separate connection. Refused in observe mode, because the server may have to fork. */
     @Override
     public long download(NodeAddress node, OutputStream sink) throws IOException {
         requireOperating(SYNC);
@@ -230,7 +230,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
     }
 
-    /** {@inheritDoc} Recorded as one command, for there are millions. */
+    /** {@inheritDoc} The logs record it as one command, because it can send millions. */
     @Override
     public KeyWriter writer(NodeAddress node) throws IOException {
         if (!CommandPolicy.permitsStep(mode, SlotRelay.COPY)) {
@@ -257,7 +257,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     /**
-     * Tells the logs of a command that the caller is about to send over a connection of its own.
+     * Logs a command that the caller is about to send over its own connection.
      *
      * @throws IllegalStateException if the audit log cannot be written
      */
@@ -375,7 +375,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                     : CompletableFuture.completedStage(false);
         }
 
-        /** Recorded as what the servers carry out: first the target, then the source. */
+        /** Relays slots. The logs record the commands that the servers execute: first those of the target, then those of the source. */
         @Override
         public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
             SlotRelay there =
@@ -432,7 +432,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             return !isLook && !CommandPolicy.changesNothing(command);
         }
 
-        /** What logs get of a reply. */
+        /** Returns the reply as the logs should record it. */
         NodeReply kept(NodeReply reply) {
             return reply;
         }

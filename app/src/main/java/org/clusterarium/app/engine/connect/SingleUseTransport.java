@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** A new connection each time, for commands that may take long. Closing ends what still waits, and nothing leaves any more. */
+/** A transport that opens a new connection for each call, for commands that may take long. Closing it aborts waiting calls, and nothing more is sent. */
 final class SingleUseTransport implements Transport {
     private final GatewayOptions options;
     private final Duration timeout;

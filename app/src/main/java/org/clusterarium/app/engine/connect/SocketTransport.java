@@ -24,9 +24,9 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * By plain sockets with a thread each: for an operation, which sends ten thousands of commands a second while the servers need the processors, and for
- * programs that run for a second, in which lettuce and netty would hardly be loaded. Keys travel over connections of their own, so that no impatient question
- * cuts them meanwhile.
+ * A transport over blocking sockets with one thread each. It serves operations, which send tens of thousands of commands per second while the servers need the CPUs.
+ * It also serves short commands, for which lettuce and netty load too slowly. Keys move over separate connections, so that the timeout of another command cannot cut
+ * them off.
  */
 final class SocketTransport implements Transport {
 
@@ -49,7 +49,7 @@ final class SocketTransport implements Transport {
     @Override
     public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
         MigratePipeline keys = pipelines.get(node.hostAndPort());
-        // the server does one thing at a time, so a question waits for the keys that travel
+        // the server runs one command at a time, so extend the timeout while it is moving keys
         long waitMillis = keys == null ? 0 : keys.ownMillis();
         return links.computeIfAbsent(node.hostAndPort(), address -> new DirectLink(options, node, () -> timeoutMillis))
                 .send(commands, waitMillis);
@@ -81,12 +81,12 @@ final class SocketTransport implements Transport {
                 .send(groups);
     }
 
-    /** As {@link ClusterGateway#canRelay}, of nodes where they are reached. */
+    /** As {@link ClusterGateway#canRelay}, with the reachable addresses of the nodes. */
     CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
         return relay(source, target).isWorthwhile();
     }
 
-    /** As {@link ClusterGateway#relay}, of nodes where they are reached. */
+    /** As {@link ClusterGateway#relay}, with the reachable addresses of the nodes. */
     CompletionStage<List<NodeReply>> relay(SlotRelay order) {
         return relay(order.source(), order.target()).send(order);
     }
@@ -109,12 +109,11 @@ final class SocketTransport implements Transport {
     }
 
     /**
-     * A connection to a node with a thread of its own, which sends all that waits, and then reads the answers. It gives way to others, for the node and its
-     * clients may be on this machine.
+     * A connection to a node with its own thread, which sends all queued commands and then reads the replies. The thread has low priority, because the node and its
+     * clients may run on this machine.
      */
     static final class DirectLink implements AutoCloseable {
-        /** A server says these to a new connection, and ends the connection. */
-        /** A connection that has rested for so long is examined before a command is lost on it. */
+        /** A connection that was idle for this long is checked before use, in case the server has closed it. */
         private static final long IDLE_MILLIS = 1_000;
 
         private final LongSupplier timeoutMillis;
@@ -126,9 +125,9 @@ final class SocketTransport implements Transport {
                 List<NodeCommand> commands, long waitMillis, CompletableFuture<List<NodeReply>> answer) {}
 
         /**
-         * Begins to wait for commands.
+         * Starts the thread that waits for commands.
          *
-         * @param node where it is reached
+         * @param node the address at which the node is reachable
          * @param timeoutMillis for a reply
          */
         DirectLink(GatewayOptions options, NodeAddress node, LongSupplier timeoutMillis) {
@@ -144,7 +143,7 @@ final class SocketTransport implements Transport {
         /**
          * Sends commands together.
          *
-         * @param waitMillis that the node may need before it comes to them
+         * @param waitMillis extra timeout, for the time that the node may be busy with other commands
          * @return the replies in order; never fails
          */
         CompletionStage<List<NodeReply>> send(List<NodeCommand> commands, long waitMillis) {
@@ -203,7 +202,7 @@ final class SocketTransport implements Transport {
             return request.commands().stream().map(command -> why).toList();
         }
 
-        /** What is under way is answered as lost. */
+        /** Closes the connection. Pending commands get a reply that marks them as lost. */
         @Override
         public void close() {
             thread.interrupt();

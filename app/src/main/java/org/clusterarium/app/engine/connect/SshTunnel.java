@@ -46,8 +46,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One SSH connection, and over it a forwarded port of this machine's loopback for every node. The SSH server that answers must be
- * in the known_hosts file; nothing is added to it. A lost connection is made again when the next node is wanted.
+ * An SSH connection with one forwarded loopback port for each node. The SSH server must be in the known_hosts file; nothing is added to that file. A lost connection
+ * is reopened when the next route is requested.
  */
 public final class SshTunnel implements Tunnel {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);

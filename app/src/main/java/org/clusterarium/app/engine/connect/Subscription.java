@@ -9,9 +9,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Hears what a server publishes, on a thread of its own, until it is closed or the connection is lost. */
+/** A Pub/Sub subscription on one server. It receives messages on its own thread until it is closed or the connection is lost. */
 public final class Subscription implements AutoCloseable {
-    /** After so long without a message the server is asked for a sign of life; after twice that it is lost. */
+    /** After this long without a message, a PING is sent. After twice this time, the connection counts as lost. */
     private static final int SILENCE_MILLIS = 10_000;
 
     private static final List<NodeCommand> PING = List.of(NodeCommand.of("PING"));
@@ -29,11 +29,11 @@ public final class Subscription implements AutoCloseable {
     }
 
     /**
-     * Begins to connect. Never blocks and never fails: a server that cannot be heard is {@link #isOver()}.
+     * Starts to connect. Never blocks and never fails: if the subscription fails, {@link #isOver()} becomes true.
      *
-     * @param server where it is reached
+     * @param server the address at which the server is reachable
      * @param command SUBSCRIBE or PSUBSCRIBE
-     * @param heard gets channel and message of each
+     * @param heard receives the channel and text of each message
      */
     static Subscription begin(
             GatewayOptions options, NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
@@ -75,7 +75,7 @@ public final class Subscription implements AutoCloseable {
         return !closed;
     }
 
-    /** {@code message <channel> <text>}, or {@code pmessage <pattern> <channel> <text>}; all else only confirms something. */
+    /** Passes on {@code message <channel> <text>} and {@code pmessage <pattern> <channel> <text>}. Ignores confirmations, and closes on an error. */
     private void hear(NodeReply reply) {
         List<NodeReply> items = reply.items();
         if (items.size() > 2) {
@@ -89,7 +89,7 @@ public final class Subscription implements AutoCloseable {
         }
     }
 
-    /** Whether nothing more will be heard. */
+    /** Whether the subscription has ended, so that no more messages will arrive. */
     public synchronized boolean isOver() {
         return closed;
     }

@@ -25,7 +25,11 @@ public final class SystemCommands {
 
     private SystemCommands() {}
 
-    /** @throws IOException if the system has no program for it, or that program fails */
+    /**
+     * Shows a desktop notification.
+     *
+     * @throws IOException if the system has no program for it, or that program fails
+     */
     public static void showOnDesktop(String title, String text) throws IOException, InterruptedException {
         run(onDesktop(SYSTEM, title, text), Map.of("CLUSTERARIUM_TITLE", title, "CLUSTERARIUM_TEXT", text), "");
     }
@@ -42,7 +46,11 @@ public final class SystemCommands {
         return List.of("notify-send", "--app-name=Clusterarium", "--icon=dialog-warning", "--", title, plain);
     }
 
-    /** @throws IOException if it ends with an error, or not within 30 seconds */
+    /**
+     * Runs a command line in the system's shell.
+     *
+     * @throws IOException if it ends with an error, or not within 30 seconds
+     */
     public static void inShell(String line, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
         run(
@@ -56,7 +64,7 @@ public final class SystemCommands {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
-        // the passwords of the servers are not its business
+        // the command must not see the passwords of the servers
         builder.environment().keySet().removeIf(name -> name.matches("(REDISCLI|CLUSTERARIUM).*_(AUTH|PASSWORD)"));
         builder.environment().putAll(variables);
         Process process = start(builder);

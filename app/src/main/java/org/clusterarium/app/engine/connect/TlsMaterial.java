@@ -19,7 +19,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** TLS settings in lettuce's words. */
+/** Converts TLS settings into lettuce's options, and applies them to plain sockets. */
 final class TlsMaterial {
     private TlsMaterial() {}
 

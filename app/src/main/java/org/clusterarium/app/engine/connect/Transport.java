@@ -11,7 +11,7 @@ interface Transport extends AutoCloseable {
     /**
      * Sends commands together. Never blocks.
      *
-     * @param node where it is reached
+     * @param node the address at which the node is reachable
      * @return the replies in order; never fails
      */
     CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands);
@@ -19,7 +19,7 @@ interface Transport extends AutoCloseable {
     /** Ends the connection to a node; the next command makes a new one. */
     void hangUp(NodeAddress node);
 
-    /** What is under way is answered as lost. */
+    /** Closes all connections. Pending commands get a reply that marks them as lost. */
     @Override
     void close();
 }

@@ -13,34 +13,34 @@ import org.clusterarium.model.topology.NodeAddress;
 public interface WorkGateway extends DataSource {
     ConnectionMode mode();
 
-    /** The gateway for polls and surveys. It takes addresses as reachable ones. */
+    /** The gateway for polls and surveys. It uses addresses as they are, without the address map. */
     ClusterGateway forPolling();
 
     /** The gateway for the steps of a journalled plan, which may do more than single commands. */
     ClusterGateway forSteps();
 
     /**
-     * From now on logs in at a server outside the deployment with a login of its own.
+     * From now on uses a separate login for a server outside the deployment.
      *
-     * @param server where it is reached
-     * @param secret empty for a server that asks for none
+     * @param server the address at which the server is reachable
+     * @param secret empty for a server that needs no login
      */
     void logIn(NodeAddress server, Optional<NodeSecret> secret);
 
     /**
-     * Hears what a server publishes. Never blocks.
+     * Subscribes to Pub/Sub channels of a server. Never blocks.
      *
-     * @param server where it is reached
+     * @param server the address at which the server is reachable
      * @param command SUBSCRIBE or PSUBSCRIBE of channels that the mode permits
-     * @param heard gets channel and message of each, on a thread of its own
-     * @return empty where nothing can be heard
+     * @param heard receives the channel and text of each message, on a separate thread
+     * @return empty if this gateway does not support subscriptions
      */
     default Optional<Subscription> subscribe(
             NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
         return Optional.empty();
     }
 
-    /** Takes bytes that come in pieces of any size. */
+    /** Receives a stream of bytes in chunks of any size. */
     @FunctionalInterface
     interface Taker {
         /** Returns whether more are wanted. */
@@ -48,15 +48,15 @@ public interface WorkGateway extends DataSource {
     }
 
     /**
-     * Lets a server show every command that it gets, as MONITOR does, until that is enough or the time is over. This slows the server down. Blocks.
+     * Runs MONITOR on a server until the receiver wants no more output or the time is over. This slows the server down. Blocks.
      *
-     * @param node by the address it announces
-     * @return what the server answers to MONITOR
+     * @param node the address that the node announces
+     * @return the server's reply to MONITOR
      */
     default NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
         return new NodeReply.Error("ERR there are no commands of clients here");
     }
 
-    /** From now on logs in at the server as at all others. */
+    /** From now on uses the deployment's normal login for this server again. */
     void logInAsUsual(NodeAddress server);
 }

@@ -12,8 +12,8 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Rows of numbers, packed column by column: each number as its distance from the one above, and then deflated. A day of 20 figures takes 50 kB instead of
- * 240. One column can be read without the others.
+ * Rows of numbers, packed column by column: each column is delta-encoded and then deflated. A day of 20 metrics takes 50 kB instead of 240. One column can be read
+ * without the others.
  */
 final class Block {
     /** Stands for a number that is not known. */
@@ -25,12 +25,12 @@ final class Block {
     private static final int GROUP = 7;
     private static final int SEVEN_BITS = 0x7f;
     private static final int MORE = 0x80;
-    /** A number takes no more. */
+    /** Maximum number of bytes of one encoded number. */
     private static final int MAX_BYTES = 10;
 
     private static final int MAX_COLUMNS = 1_000;
     private static final int MAX_ROWS = 100_000;
-    /** Deflate makes shorter texts longer. */
+    /** Minimum column size in bytes for deflating. Deflate makes shorter data longer. */
     private static final int WORTH_DEFLATING = 32;
 
     private final byte[] bytes;

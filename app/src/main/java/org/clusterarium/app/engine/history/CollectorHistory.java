@@ -24,9 +24,9 @@ import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** The history that {@code clusterarium watch} serves over HTTP, and both ends of that exchange. Each call is one request. */
+/** Client for the history that {@code clusterarium watch} serves over HTTP; each call is one request. {@link #answer} is the server side. */
 public final class CollectorHistory implements History {
-    /** On which the collector listens unless the user chooses another. */
+    /** The default port of the collector. */
     public static final int PORT = 9479;
 
     public static final String PATH = "/history";
@@ -50,8 +50,10 @@ public final class CollectorHistory implements History {
     }
 
     /**
-     * @param members some servers of the deployment: the collector may know it by another name
-     * @param node whose points are wanted; empty for those of all
+     * A request to the collector.
+     *
+     * @param members some servers of the deployment, because the collector may know it by another name
+     * @param node the node whose points are wanted; empty for all nodes
      */
     public record Question(
             Topic topic,
@@ -62,7 +64,7 @@ public final class CollectorHistory implements History {
             long fromMicros,
             long toMicros) {}
 
-    /** Only what was asked for is filled, and the names of all deployments. */
+    /** The collector's response. Only the requested topic and the names of all deployments are filled in. */
     public record Answer(
             List<String> deployments,
             boolean isKnown,
@@ -83,9 +85,9 @@ public final class CollectorHistory implements History {
     }
 
     /**
-     * The collector's end.
+     * The server side: parses a request and returns the response as text.
      *
-     * @throws MalformedTextException if the text is no question
+     * @throws MalformedTextException if the text is not a valid request
      */
     public static String answer(String text, History history) throws IOException {
         Question asked = QUESTIONS.read(new StringReader(text));

@@ -2,7 +2,7 @@ package org.clusterarium.app.engine.history;
 
 import java.io.IOException;
 
-/** What the file holds was not written by this program. */
+/** Thrown when data in the history file cannot be decoded. */
 final class DamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -20,8 +20,8 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * The SQLite file of the history, readable by this user only. Any number of processes may have it open. A damaged file is renamed, and a new one begins: it may
- * still hold what a person wants to save.
+ * The SQLite file of the history, readable by this user only. Any number of processes may have it open. A damaged file is renamed and a new one is created, so that
+ * the user can still rescue data from it.
  */
 final class Database implements AutoCloseable {
     private static final int VERSION = 1;
@@ -58,7 +58,7 @@ final class Database implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Carries out everything or nothing, also if the process dies in between. */
+    /** Runs the work in a transaction, which is atomic even if the process dies. */
     synchronized <T> T change(Work<T> work) throws IOException {
         return use(connection -> {
             connection.setAutoCommit(false);
@@ -67,15 +67,14 @@ final class Database implements AutoCloseable {
                 connection.setAutoCommit(true);
                 return result;
             } catch (SQLException | IOException | RuntimeException e) {
-                // undoes what was done; a full disk may have ended the transaction already, of which the driver knows
-                // nothing
+                // closing rolls back; a full disk may already have ended the transaction without the driver knowing
                 close();
                 throw e;
             }
         });
     }
 
-    /** Only looks. */
+    /** Runs the work without starting a transaction, as for reads. If the file is damaged, it is renamed and the work runs again on a new one. */
     synchronized <T> T use(Work<T> work) throws IOException {
         try {
             return work.on(connection());
@@ -107,7 +106,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Another process may have put the file aside meanwhile, or a person deleted it. */
+    /** Returns the connection. Reopens it if another process has renamed the file or the user has deleted it. */
     private Connection connection() throws SQLException, IOException {
         Connection known = open;
         if (known != null && Objects.equals(openFile, key())) {
@@ -187,7 +186,7 @@ final class Database implements AutoCloseable {
                         aside);
     }
 
-    /** Tells files apart that had the same name one after the other. Opening the file would end SQLite's own locks on it. */
+    /** Returns the file key, which distinguishes successive files with the same name. It does not open the file, because that would end SQLite's locks on it. */
     private @Nullable Object key() throws IOException {
         return Files.exists(file)
                 ? Files.readAttributes(file, BasicFileAttributes.class).fileKey()

@@ -15,7 +15,8 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
 
 /**
- * The figures of servers. Each minute adds a small block. After each hour the blocks of a day become one, and the hour gets its averages and maxima.
+ * The table with the metrics of servers. Each minute adds a small block. Every hour, the blocks of a day are merged, and the averages and maxima of that hour are
+ * added.
  */
 final class FigureTable {
     private static final long MICROS_PER_HOUR = Tier.HOUR.micros(1);
@@ -28,7 +29,7 @@ final class FigureTable {
         this.connection = connection;
     }
 
-    /** Adds a minute; one that is there already stays as it is. */
+    /** Adds the metrics of one minute. A minute that is already stored is not changed. */
     void add(long node, long timeMicros, Map<Metric, Long> figures) throws SQLException {
         long[] numbers = new long[METRICS.length];
         for (Metric metric : METRICS) {
@@ -37,7 +38,7 @@ final class FigureTable {
         put(node, Tier.MINUTE, new TreeMap<>(Map.of(Tier.MINUTE.number(timeMicros), numbers)));
     }
 
-    /** Packs what is over, and deletes what is too old. */
+    /** Summarizes the completed hours, merges small blocks, and deletes expired ones. */
     void pack(long node, long nowMicros) throws SQLException, IOException {
         addHours(node, nowMicros);
         for (Tier tier : Tier.values()) {
@@ -109,7 +110,7 @@ final class FigureTable {
         }
     }
 
-    /** Averages and maxima of the hours that are over since the last one that has them. */
+    /** Adds the averages and maxima of all completed hours that do not have them yet. */
     private void addHours(long node, long nowMicros) throws SQLException, IOException {
         long first = 0;
         try (PreparedStatement query =
@@ -156,7 +157,7 @@ final class FigureTable {
         return summary;
     }
 
-    /** Blocks of the same day, or of the same ten days, become one. */
+    /** Merges the blocks of each period: one day for minutes, ten days for hours. */
     private void join(long node, Tier tier, long now) throws SQLException, IOException {
         List<Long> periods = new ArrayList<>();
         try (PreparedStatement query =

@@ -18,8 +18,8 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The history of one connection whose source is a collector or Prometheus. The first answer tells which of both it is. Prometheus only has figures, so
- * incidents and topologies then come from the file on this computer.
+ * The history of a connection whose source is a collector or Prometheus; the first response shows which. Prometheus only has metrics, so incidents and topologies
+ * then come from the local file.
  */
 public final class ForeignHistory implements History {
     private static final int SOME_MEMBERS = 8;

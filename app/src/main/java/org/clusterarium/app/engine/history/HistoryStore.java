@@ -49,9 +49,9 @@ public final class HistoryStore implements History, AutoCloseable {
     private final Database reader;
     private final Map<String, Long> packedHours = new HashMap<>();
 
-    /** @param file is made with the first use */
+    /** @param file created on first use */
     public HistoryStore(Path file, Clock clock) {
-        // two connections: a chart does not wait until an hour is packed
+        // two connections, so that a chart does not wait while an hour is packed
         this(new Database(file, clock), new Database(file, clock));
     }
 
@@ -110,7 +110,7 @@ public final class HistoryStore implements History, AutoCloseable {
         });
     }
 
-    /** Adds how a deployment looks from now on. */
+    /** Stores a snapshot of the deployment, which is valid until the next one. */
     public void put(String deployment, DeploymentSnapshot snapshot) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new DeflaterOutputStream(packed), StandardCharsets.UTF_8)) {
@@ -138,7 +138,7 @@ public final class HistoryStore implements History, AutoCloseable {
         });
     }
 
-    /** Moves all that is known of a deployment to another name. What that name has already stays, and wins where both have the same moment. */
+    /** Moves the whole history of a deployment to another name. Existing data under that name is kept, and wins where both have the same timestamp. */
     public void rename(String deployment, String newName) throws IOException {
         writer.change(connection -> {
             long from = deployment(connection, deployment);
@@ -259,7 +259,7 @@ public final class HistoryStore implements History, AutoCloseable {
         writer.close();
     }
 
-    /** The state at the beginning of the year that is kept follows from the last change before it. */
+    /** Deletes incidents and topologies older than a year. Keeps the last topology before the cutoff, because it gives the state at that time. */
     private static void forget(Connection connection, long deployment, long nowMicros) throws SQLException {
         long oldest = nowMicros - Tier.HOUR.micros(Tier.HOUR.kept());
         try (PreparedStatement incidents =
@@ -320,7 +320,7 @@ public final class HistoryStore implements History, AutoCloseable {
         }
     }
 
-    /** Closes the query. */
+    /** Returns the first column of all result rows, and closes the query. */
     @SuppressWarnings("unchecked")
     private static <T> List<T> column(PreparedStatement query) throws SQLException {
         try (query;

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Reads figures from the HTTP API of Prometheus. It may have them from {@code clusterarium watch} or from {@code redis_exporter}. A target is a server of the
+ * Reads metrics from the HTTP API of Prometheus, which may have scraped {@code clusterarium watch} or {@code redis_exporter}. A target counts as a server of the
  * deployment if it has the same host and port.
  */
 final class PrometheusFigures {
@@ -27,7 +27,7 @@ final class PrometheusFigures {
     private static final long MINUTE = 60;
     private static final long HOUR = 3_600;
     private static final long LONGEST_BY_MINUTE = 48 * HOUR;
-    /** Prometheus refuses more than 11,000. */
+    /** Maximum number of points per query. Prometheus refuses more than 11,000. */
     private static final long MAX_POINTS = 10_000;
 
     private final String base;
@@ -40,7 +40,7 @@ final class PrometheusFigures {
                     labels.path("instance").asText(), labels.path("addr").asText());
         }
 
-        /** Without scheme, port and brackets. */
+        /** Returns the host, without scheme, port and brackets. */
         String host() {
             return (address.isEmpty() ? instance : address).replaceAll("^\\w+://|:\\d+$|[\\[\\]]", "");
         }
@@ -66,7 +66,7 @@ final class PrometheusFigures {
             Map<NodeId, NavigableMap<Long, Long>> values = range(figure, targets, from, to - 1, step);
             return join(values, values, 0);
         }
-        // Prometheus looks back from each moment, and a point stands at the beginning of its hour
+        // Prometheus aggregates the hour before a timestamp, but our points are stamped with the start of their hour
         String hour = "_over_time((" + figure + ")[1h:2m])";
         return join(
                 range("avg" + hour, targets, from + step, to - 1 + step, step),
@@ -105,7 +105,7 @@ final class PrometheusFigures {
                         + series.apply("redis_cpu_sys_seconds_total") + ")";
     }
 
-    /** By Unix time in seconds. */
+    /** Runs a range query. Returns the values of each node by Unix time in seconds. */
     private Map<NodeId, NavigableMap<Long, Long>> range(
             String query, Map<Target, NodeId> targets, long from, long to, long step) throws IOException {
         Map<NodeId, NavigableMap<Long, Long>> all = new TreeMap<>();

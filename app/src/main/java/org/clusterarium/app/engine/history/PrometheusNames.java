@@ -2,14 +2,14 @@ package org.clusterarium.app.engine.history;
 
 import org.clusterarium.model.history.Metric;
 
-/** The names of figures in Prometheus. They are those of {@code redis_exporter}, so that dashboards and this program read both. */
+/** The Prometheus names of the metrics. They match those of {@code redis_exporter}, so that dashboards and this program work with both sources. */
 public final class PrometheusNames {
-    /** Has the value 1, and tells in its labels which server a target is. */
+    /** The info metric: its value is always 1, and its labels identify the server of a target. */
     public static final String INSTANCE = "redis_instance_info";
 
     private PrometheusNames() {}
 
-    /** Counters have the values of INFO, which grow since the start of the server. */
+    /** Returns the Prometheus name of a metric. Counters have the values of INFO, which count from the start of the server. */
     public static String of(Metric metric) {
         return "redis_"
                 + switch (metric) {

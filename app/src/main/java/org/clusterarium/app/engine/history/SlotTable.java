@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.history.SlotSample;
 
-/** The keys in each range of slots, hour by hour. The samples of a day lie in one {@link Block}. */
+/** The table with hourly key counts per slot range. The samples of a day are stored in one {@link Block}. */
 final class SlotTable {
     private static final int HOURS_PER_BLOCK = 24;
 

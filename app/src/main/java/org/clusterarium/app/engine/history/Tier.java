@@ -2,7 +2,7 @@ package org.clusterarium.app.engine.history;
 
 import java.util.concurrent.TimeUnit;
 
-/** Figures by minute for a week, and by hour for a year. */
+/** The resolutions of stored metrics: by minute for a week, and by hour for a year. */
 enum Tier {
     /** One number for each metric. */
     MINUTE(TimeUnit.MINUTES, 1_440, 7 * 1_440, 60),
@@ -26,22 +26,22 @@ enum Tier {
         return Math.floorDiv(micros, unit.toMicros(1));
     }
 
-    /** Its beginning. */
+    /** Returns the start of the minute or hour with this number, in Unix microseconds. */
     long micros(long number) {
         return unit.toMicros(number);
     }
 
-    /** So many minutes or hours lie in one block when they are packed. Blocks begin at multiples of it. */
+    /** Returns the number of minutes or hours in a merged block. Blocks begin at multiples of it. */
     int blockLength() {
         return blockLength;
     }
 
-    /** So many minutes or hours are kept. */
+    /** Returns the retention, as a number of minutes or hours. */
     int kept() {
         return kept;
     }
 
-    /** So many small blocks may wait until they are packed: rewriting a large block costs more than reading some small ones. */
+    /** Returns the number of small blocks at which they are merged. Rewriting a large block costs more than reading some small ones. */
     int mostParts() {
         return mostParts;
     }

@@ -17,11 +17,11 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Walks through the keys of all masters at the same time, or of one slot, at a pace that clients do not feel. */
+/** Scans the keys of all masters in parallel, or the keys of one slot. It is throttled, so that clients do not notice it. */
 final class KeyScan {
-    /** Names at which a server looks before it answers. */
+    /** The COUNT of each SCAN: how many keys a server examines before it replies. */
     private static final int AT_ONCE = 1_000;
-    /** To describe a key takes a server some microseconds. */
+    /** Number of keys described in one pipeline. Each key takes the server some microseconds. */
     private static final int KEYS_PER_PIPELINE = 20;
 
     private static final int KEYS_PER_SECOND = 400;
@@ -39,7 +39,7 @@ final class KeyScan {
         this.listener = listener;
     }
 
-    /** Blocks. Fails if a master does not answer, when the others are done. */
+    /** Scans all masters and blocks until the end. If a master does not answer, it fails after the others are done. */
     void of(List<NodeAddress> masters) {
         for (NodeAddress master : masters) {
             all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
@@ -50,7 +50,7 @@ final class KeyScan {
                 .join();
     }
 
-    /** Blocks. Finds at most 1,000 keys. */
+    /** Lists at most 1,000 keys of one slot. Blocks. */
     void ofSlot(int slot, NodeAddress master) {
         NodeReply names =
                 ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(AT_ONCE, search.most())));
@@ -58,7 +58,7 @@ final class KeyScan {
         list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE), keys.size());
     }
 
-    /** Tells the listener of keys until it has enough. The server is not asked about the others. */
+    /** Reports keys to the listener until it has enough. The remaining keys are not queried. */
     private void list(List<byte[]> names, NodeAddress master, RequestPace pace, long total) {
         for (int from = 0; from < names.size() && isWanted(); from += KEYS_PER_PIPELINE) {
             List<KeyId> part = names.subList(from, Math.min(names.size(), from + KEYS_PER_PIPELINE)).stream()
@@ -123,7 +123,7 @@ final class KeyScan {
         return found.size() < search.most() && listener.isWanted();
     }
 
-    /** Servers may name a key twice. */
+    /** Reports a key to the listener once, because SCAN may return a key twice. */
     private synchronized void tell(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
         if (found.size() < search.most() && found.add(key)) {
             listener.found(new KeySearch.Match(key, master, facts));

@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks the master of each key. Follows the key if its slot moves meanwhile. */
+/** Reads and changes single keys on their masters. Follows redirections if a slot moves in the meantime. */
 public final class KeyWork implements KeyService {
     private static final NodeCommand ASKING = NodeCommand.of("ASKING");
     private static final int MAX_TURNS = 4;
@@ -42,15 +42,15 @@ public final class KeyWork implements KeyService {
     private final ValueDecoder decoder = new ValueDecoder();
 
     /**
-     * @param gateway for single keys, whose addresses are those that nodes announce; not closed by this
-     * @param topology as of now
+     * @param gateway for single keys, taking announced addresses; this class does not close it
+     * @param topology supplies the current topology
      */
     public KeyWork(ClusterGateway gateway, Supplier<ClusterTopology> topology) {
         this.gateway = gateway;
         this.topology = topology;
     }
 
-    /** The replies, and who gave them. */
+    /** Replies, and the node that sent them. */
     private record Answer(NodeAddress node, List<NodeReply> replies) {}
 
     private static <T> CompletionStage<T> inBackground(Supplier<T> work) {
@@ -126,7 +126,7 @@ public final class KeyWork implements KeyService {
         return inBackground(() -> carryOut(key, change));
     }
 
-    /** One after the other, because a connection watches keys for all who use it. */
+    /** Applies a change in a transaction. Changes run one at a time, because WATCH applies to the whole shared connection. */
     private synchronized KeyChange.Done carryOut(KeyId key, KeyChange change) {
         KeyEdit edit = new KeyEdit(key, change, hasSlots());
         Answer state = ask(master(key.slot()), key, edit.questions());
@@ -173,17 +173,17 @@ public final class KeyWork implements KeyService {
                         now.isServing(node) && (!hasSlots() || node.slots().contains(slot)))
                 .toList();
         if (!hasSlots() && serving.stream().filter(ClusterNode::isUsable).count() > 1) {
-            // the same name can be another key on each
+            // independent masters can each have a different key with this name
             throw new KeyRefusedException(KeyProblem.SEVERAL_MASTERS);
         }
         return serving.stream()
-                // Sentinels may know an old master besides
+                // prefer a usable master: Sentinels may still list an old one
                 .min(Comparator.comparing(node -> !node.isUsable()))
                 .map(ClusterNode::address)
                 .orElseThrow(() -> new KeyRefusedException(KeyProblem.NO_MASTER));
     }
 
-    /** Follows the key: the old owner of a slot that moves says ASK, the new one MOVED. */
+    /** Sends commands about a key, and follows ASK and MOVED redirections while its slot moves. */
     private Answer ask(NodeAddress first, KeyId key, List<NodeCommand> questions) {
         NodeAddress node = first;
         boolean isAsking = false;
@@ -202,7 +202,7 @@ public final class KeyWork implements KeyService {
         }
     }
 
-    /** Only members of the deployment are asked. */
+    /** Returns the address in a redirection. Refuses addresses that are not members of the deployment. */
     private NodeAddress named(String redirection) {
         String place = redirection.substring(redirection.lastIndexOf(' ') + 1);
         return topology.get().nodes().stream()

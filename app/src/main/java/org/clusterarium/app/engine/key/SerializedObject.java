@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SerializedObject implements ObjectStreamConstants {
     private static final int DEEPEST = 100;
-    /** A text that is long and often referred to would fill the memory. */
+    /** Maximum length of a string that is repeated for each back reference. A long string with many references would fill the memory. */
     private static final int LONGEST_REPEATED = 100;
 
     private static final String CLASS = "@class";
@@ -54,7 +54,7 @@ final class SerializedObject implements ObjectStreamConstants {
         }
     }
 
-    /** Empty for anything else, and for objects that are not complete. */
+    /** Parses a serialised object into a tree. Returns empty for other data, and for incomplete objects. */
     static Optional<JsonNode> read(byte[] bytes) {
         SerializedObject stream = new SerializedObject(bytes);
         try {
@@ -170,7 +170,7 @@ final class SerializedObject implements ObjectStreamConstants {
         return name.length() <= LONGEST_REPEATED ? name : name.substring(0, LONGEST_REPEATED) + "…";
     }
 
-    /** The type of each field is the first letter of its name here. */
+    /** Reads the fields of a class. Each is stored as its type letter followed by its name. */
     private void fields(Description type) throws IOException {
         for (int i = in.readUnsignedShort(); i > 0; i--) {
             char kind = (char) in.readByte();
@@ -182,9 +182,9 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     /**
-     * What a class has written besides its fields.
+     * Reads the data that a class has written in addition to its fields.
      *
-     * @param isAll whether this is all that it has written; otherwise bytes are only sizes
+     * @param isAll whether this is all of its data; otherwise binary blocks are left out, because they only hold sizes
      */
     private ArrayNode annotation(boolean isAll) throws IOException {
         ArrayNode all = NODES.arrayNode();
@@ -225,7 +225,7 @@ final class SerializedObject implements ObjectStreamConstants {
         return simple;
     }
 
-    /** Numbers are shown as such, and maps with their keys. */
+    /** Shows boxed numbers as plain numbers, and map entries under their keys. */
     private static JsonNode simplified(Description type, ObjectNode object, ArrayNode more) {
         if (type.name.startsWith("java.lang.") && object.size() == 2 && object.has("value")) {
             return object.path("value");

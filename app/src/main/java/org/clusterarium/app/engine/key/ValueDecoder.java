@@ -21,9 +21,9 @@ import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.text.PlainText;
 import org.msgpack.jackson.dataformat.MessagePackFactory;
 
-/** Makes values readable that programs have packed or serialised. Creates none of their objects, and unpacks a limited number of bytes. */
+/** Decodes values that applications have compressed or serialised, for display. It creates none of their objects, and limits the unpacked size. */
 final class ValueDecoder {
-    /** A small packed value can unpack to gigabytes. */
+    /** Maximum unpacked size in bytes. A small compressed value can unpack to gigabytes. */
     static final int MAX_UNPACKED = 1 << 20;
 
     private static final int MAX_BINARY = 1 << 10;
@@ -49,7 +49,7 @@ final class ValueDecoder {
         return read(bytes, isAll, forms, new NodeReply.Text(stored));
     }
 
-    /** @param forms in which it was packed; gets the last one */
+    /** @param forms the compression layers found so far; this method adds the format of the content */
     private Value read(byte[] bytes, boolean isAll, List<Form> forms, NodeReply.Text stored) {
         Optional<String> text = text(bytes, isAll);
         if (text.isPresent()) {
@@ -72,7 +72,7 @@ final class ValueDecoder {
         return bytes.length > start.length && Arrays.equals(bytes, 0, start.length, start, 0, start.length);
     }
 
-    /** What can be unpacked, also if the end is missing. */
+    /** Unpacks as much gzip data as possible, even if the end is missing. */
     private static Optional<byte[]> unpacked(byte[] bytes) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
@@ -86,7 +86,7 @@ final class ValueDecoder {
         return Optional.of(all.toByteArray());
     }
 
-    /** Empty if a person could not read it. The last character of a part may be cut. */
+    /** Returns the bytes as text, or empty if they are not readable UTF-8. In a partial value, the last character may be cut off. */
     private static Optional<String> text(byte[] bytes, boolean isWhole) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         String kept = isWhole ? text : text.replaceFirst("\ufffd+$", "");
@@ -102,12 +102,12 @@ final class ValueDecoder {
                 && tree(json, text.getBytes(StandardCharsets.UTF_8)).isPresent();
     }
 
-    /** Any byte is a number of MessagePack, but few values are a whole list or map by chance. */
+    /** Parses MessagePack, but accepts only a list or map: almost any bytes parse as a number, but few as a whole list or map by chance. */
     private Optional<JsonNode> messagePack(byte[] bytes) {
         return tree(MessagePack.MAPPER, bytes).filter(JsonNode::isContainerNode);
     }
 
-    /** Empty unless all bytes belong to it. */
+    /** Parses one value. Returns empty if parsing fails or bytes are left over. */
     private static Optional<JsonNode> tree(ObjectMapper mapper, byte[] bytes) {
         try (JsonParser parser = mapper.createParser(bytes)) {
             JsonNode tree = mapper.readTree(parser);
@@ -121,12 +121,12 @@ final class ValueDecoder {
         try {
             return parser.nextToken() == null;
         } catch (JsonEOFException end) {
-            // as the parser of MessagePack tells it
+            // the MessagePack parser signals the end with this exception
             return true;
         }
     }
 
-    /** Few values need it, and it takes longer to load than a command does to run. */
+    /** Loads the MessagePack mapper on first use. Few values need it, and loading takes longer than a command runs. */
     private static final class MessagePack {
         private static final ObjectMapper MAPPER = new ObjectMapper(new MessagePackFactory());
     }

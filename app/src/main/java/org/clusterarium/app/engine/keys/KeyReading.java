@@ -17,7 +17,7 @@ import org.clusterarium.model.keyspace.KeySource;
 import org.clusterarium.model.keyspace.KeyTally;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up the keys of several RDB files, one after the other. They may come from elsewhere: nothing is written to the disk. */
+/** Adds up the keys of several RDB files, one after the other. Files from servers or over SSH are streamed: nothing is written to disk. */
 public final class KeyReading {
     private static final int PIPE_BYTES = 4 << 20;
 
@@ -27,7 +27,7 @@ public final class KeyReading {
     private @Nullable KeyScan scan;
     private boolean isStopped;
 
-    /** Hears how far the work is, from any thread. */
+    /** Receives the progress of the reading, on any thread. */
     @FunctionalInterface
     public interface Progress {
         /** @param size of the file in bytes; {@link Long#MAX_VALUE} if it is not known */
@@ -64,7 +64,7 @@ public final class KeyReading {
                 try (sink) {
                     failure.set(failure(sender, sink));
                 } catch (IOException readerIsGone) {
-                    // it has all that it wanted
+                    // the reader has already read all it needs
                 }
             });
             add(name, new Arriving(in, failure));
@@ -76,7 +76,7 @@ public final class KeyReading {
         }
     }
 
-    /** Returns null if all was sent. */
+    /** Runs the sender. Returns its failure, or null if everything was sent. */
     private static @Nullable IOException failure(Sender sender, OutputStream sink) {
         try {
             sender.to(new OpenPipe(sink));
@@ -124,7 +124,7 @@ public final class KeyReading {
         return new KeyInventory(tally.report(), sources);
     }
 
-    /** Wakes the reader at once; without that, it looks once in a second. */
+    /** A pipe that wakes the reader after each write. Without that, the reader polls only once a second. */
     private static final class PromptPipe extends PipedOutputStream {
         PromptPipe(PipedInputStream in) throws IOException {
             super(in);
@@ -137,7 +137,7 @@ public final class KeyReading {
         }
     }
 
-    /** Stays open when the sender is done, until it is known whether all was sent. */
+    /** Ignores close by the sender, so that the pipe stays open until a failure of the sender has been recorded. */
     private static final class OpenPipe extends FilterOutputStream {
         OpenPipe(OutputStream sink) {
             super(sink);
@@ -154,7 +154,7 @@ public final class KeyReading {
         }
     }
 
-    /** A file that is read once, from its beginning to its end. */
+    /** An RDB source that is streamed: it can be read only once, from start to end. */
     private record Arriving(InputStream in, AtomicReference<@Nullable IOException> failure) implements RdbSource {
         @Override
         public long size() {

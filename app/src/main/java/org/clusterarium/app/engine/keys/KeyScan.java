@@ -17,7 +17,7 @@ final class KeyScan {
     private final RdbFile file;
     private final LongConsumer progress;
     private MemoryModel memory = MemoryModel.REDIS_7;
-    /** Unix time in milliseconds. */
+    /** Creation time of the RDB file, as Unix time in milliseconds. */
     private long madeAt;
 
     private long keys;

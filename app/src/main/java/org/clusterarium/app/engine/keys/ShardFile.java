@@ -19,7 +19,7 @@ public final class ShardFile implements RdbSource, AutoCloseable {
         channel = FileChannel.open(file, StandardOpenOption.READ);
     }
 
-    /** Why a file cannot be read, and what the user can do. */
+    /** Returns the reason why a file cannot be read, with advice for the user. */
     public static Reason reason(String file, RdbFormatException unread) {
         String detail = String.valueOf(unread.getMessage());
         return switch (unread.kind()) {

@@ -16,7 +16,11 @@ import org.clusterarium.model.topology.NodeId;
  * @param unread masters without such a replica
  */
 public record ShardReaders(List<ClusterNode> readers, List<ClusterNode> unread) {
-    /** @param named nodes that the user has chosen. A master is only read if it is one of them. */
+    /**
+     * Chooses the server to read for each shard.
+     *
+     * @param named nodes that the user has chosen. A master is only read if it is one of them.
+     */
     public static ShardReaders of(ClusterPicture picture, Set<NodeId> named) {
         List<ClusterNode> readers = new ArrayList<>();
         List<ClusterNode> unread = new ArrayList<>();

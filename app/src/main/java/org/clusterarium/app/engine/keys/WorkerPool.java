@@ -9,9 +9,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Threads that read files with keys at the same time; few, for each holds a part of a file in memory. */
+/** A small thread pool for reading RDB files in parallel. It has few threads, because each holds a part of a file in memory. */
 public final class WorkerPool implements AutoCloseable {
-    /** How many there are. */
+    /** Number of threads. */
     public static final int SIZE = Math.min(4, Runtime.getRuntime().availableProcessors());
 
     private final ExecutorService threads = Executors.newFixedThreadPool(
@@ -22,7 +22,7 @@ public final class WorkerPool implements AutoCloseable {
         return threads.submit(work);
     }
 
-    /** Waits for the end of the work, but not longer than so. */
+    /** Waits at most this many milliseconds for the work, and returns whether it has ended. */
     public static boolean isDone(Future<?> work, long millis) throws IOException {
         try {
             work.get(millis, TimeUnit.MILLISECONDS);

@@ -9,13 +9,17 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What ACL GETUSER tells of a user, without its passwords.
+ * A user as ACL GETUSER reports it, without its passwords.
  *
- * @param commands its rules, such as {@code +@all -debug}
- * @param selectors the same for each of its selectors
+ * @param commands its command rules, such as {@code +@all -debug}
+ * @param selectors the command rules of each of its selectors
  */
 record AclUser(String name, List<String> flags, String commands, List<String> selectors) {
-    /** @throws MigrationException if the server does not tell them */
+    /**
+     * Reads all users of a server.
+     *
+     * @throws MigrationException if the server does not report them
+     */
     static List<AclUser> all(Links links, NodeAddress server) {
         List<String> names = texts(links.ask(server, NodeCommand.of("ACL", "USERS")));
         List<NodeCommand> questions = names.stream()

@@ -28,10 +28,10 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares all keys of both sides on a thread of its own, and has those that differ copied again. Without a stream, this is also how keys are copied.
+ * Compares all keys of source and target on its own thread, and has differing keys copied again. Without a replication stream, this is also how keys are copied.
  *
- * <p>While clients write, keys differ only because the target is a moment behind. A key counts as a difference if it still differs when the target has caught
- * up, and no command has changed it meanwhile. It is read again after its repair.
+ * <p>While clients write, keys can differ just because the target lags. A key counts as a difference only if it still differs after the target has caught up, and no
+ * command has changed it meanwhile. It is read again after its repair.
  */
 final class Comparison implements AutoCloseable {
     private static final int MAX_SUSPECTS = 2_000;
@@ -39,14 +39,14 @@ final class Comparison implements AutoCloseable {
     private static final long WAIT_MILLIS = 5;
     private static final long IDLE_MILLIS = 25;
     private static final long BETWEEN_SCANS_MILLIS = 1_000;
-    /** A key that expires so soon may be gone on one side only. */
+    /** A key that expires within this time may already be gone on one side only. */
     private static final long EXPIRING_MILLIS = 2_000;
 
     private final Direction run;
     private final Progress progress;
     private final Links source;
     private final Links target;
-    /** Grows whenever the target may have become wrong. */
+    /** Counts the events after which the target may be wrong. Each one requires a new pass. */
     private final AtomicInteger doubts = new AtomicInteger(1);
     /** Whether each key has changed since it was read the second time. */
     private final Map<Key, Boolean> watched = new ConcurrentHashMap<>();
@@ -65,12 +65,14 @@ final class Comparison implements AutoCloseable {
     private boolean isLossExcluded;
 
     /**
-     * @param kind empty if the key is copied again without being a difference
+     * A key that must be copied again.
+     *
+     * @param kind empty if the key is copied again without counting as a difference
      * @param isNew false if it was repaired before
      */
     private record Suspect(Key key, Optional<Difference.Kind> kind, boolean isNew) {}
 
-    /** Ends a pass that would prove nothing. */
+    /** Aborts a pass whose result would no longer be valid. */
     private static final class RestartException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -86,29 +88,29 @@ final class Comparison implements AutoCloseable {
         Thread.ofPlatform().daemon().name("migration-comparison").start(this::work);
     }
 
-    /** All keys must be compared again. */
+    /** Requests a new comparison of all keys. */
     void isDue() {
         doubts.incrementAndGet();
     }
 
-    /** Whether all keys were compared since the last doubt, and the follower has taken the result. */
+    /** Whether all keys were compared since the last request, and the follower has taken all differing keys. */
     boolean isDone() {
         return cleared == doubts.get() && suspects.isEmpty();
     }
 
-    /** Keys that the last complete pass had copied again. */
+    /** Returns how many keys the last complete pass had copied again. */
     long lastChanges() {
         return lastChanges;
     }
 
-    /** Commands have changed these keys in the target. */
+    /** Records that commands have changed these keys in the target. */
     void changed(Collection<Key> keys) {
         if (!watched.isEmpty()) {
             keys.forEach(key -> watched.replace(key, true));
         }
     }
 
-    /** The follower writes these keys anew in its current round. */
+    /** Records that the follower copies these keys again in its current round. */
     void copied(Collection<Key> keys) {
         changed(keys);
         keys.forEach(key -> repairs.replace(key, true));
@@ -183,7 +185,8 @@ final class Comparison implements AutoCloseable {
                     List<Key> keys = all.stream()
                             .filter(key -> run.values.has(key.database()))
                             .toList();
-                    // only a target that follows shows which strings of the source are short
+                    // the quick check needs a stream: only a target that follows it shows which strings of the source
+                    // are short
                     boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
                     compareDumps(isQuick ? quick.compare(keys, strings.get(), hasExpiries) : keys);
                     progress.comparedKeys.addAndGet(keys.size());
@@ -208,7 +211,7 @@ final class Comparison implements AutoCloseable {
     }
 
     private void compareDumps(List<Key> keys) {
-        // also waits in a pause if all keys were proven
+        // honour a pause even if the quick check left no keys to compare
         paced(List.of(), none -> {});
         portions(keys).forEach(portion -> paced(portion, this::compare));
     }
@@ -228,7 +231,7 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** The target tells the sizes if it can, to spare the source. */
+    /** Splits keys into batches by size. The sizes come from the target if possible, to spare the source. */
     private List<List<Key>> portions(List<Key> keys) {
         return run.streams.isScanning()
                 ? KeyValue.portions(source, run.from.last(), keys)
@@ -297,7 +300,7 @@ final class Comparison implements AutoCloseable {
                 : Optional.of(Difference.Kind.EXPIRY);
     }
 
-    /** Looks at the unequal keys again, after the target has caught up. */
+    /** Checks the unequal keys again after the target has caught up, repairs them, and verifies the repairs. */
     private void confirm() {
         List<Key> keys = List.copyOf(unequal);
         unequal.clear();
@@ -326,7 +329,7 @@ final class Comparison implements AutoCloseable {
         return keys;
     }
 
-    /** Values of modules can differ in their bytes alone, and the user may have accepted that the target evicts keys. */
+    /** Fails for keys that still differ after all repairs. Only adds a note for module values, whose bytes can differ, or if the user has accepted evictions. */
     private void giveUp(List<Key> keys) {
         if (!run.values.accepted().contains(Kind.LOW_MEMORY)) {
             for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
@@ -384,7 +387,7 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Equal values that this program cannot read can have different bytes. They are copied again, but are no difference. */
+    /** Whether the values can be compared. In formats that this program cannot parse, equal values can have different bytes; they are copied again, but not counted. */
     private static boolean canCompare(KeyValue one, KeyValue other) {
         return one.payload().isEmpty()
                 || other.payload().isEmpty()

@@ -10,8 +10,8 @@ import org.clusterarium.model.migration.Notice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A migration between two switches: one side has the applications, and the other one follows it. The thread of the {@link MigrationRun} drives it. Its parts
- * live as long as it does, and the follower, the comparison and the switch share them.
+ * One direction of a migration, which lasts until the next switch: the applications use one side, and the other side follows it. The thread of the
+ * {@link MigrationRun} drives it. It owns the parts that the follower, the comparison and the switch share.
  */
 final class Direction implements AutoCloseable {
     private static final long IDLE_MILLIS = 50;
@@ -109,7 +109,7 @@ final class Direction implements AutoCloseable {
         }
     }
 
-    /** The next round reads from the target how far it is. */
+    /** Discards the follower and requests a new comparison. The next round reads the position from the target again. */
     void forget() {
         isReady = false;
         isCopying = false;
@@ -120,7 +120,11 @@ final class Direction implements AutoCloseable {
         follower = null;
     }
 
-    /** @throws MigrationException if the last comparison may no longer hold. A new one then begins */
+    /**
+     * Checks that the target has not changed since the last comparison.
+     *
+     * @throws MigrationException if that comparison may no longer be valid; a new one then begins
+     */
     void requireSameTarget() {
         try {
             target.requireSameMasters();
@@ -133,7 +137,7 @@ final class Direction implements AutoCloseable {
         }
     }
 
-    /** What {@link #requireSameTarget} has shown. */
+    /** Returns a notice that says whether {@link #requireSameTarget} could verify the target. */
     Notice proof() {
         return follower != null && follower.isCountingWrites()
                 ? Notice.of(Notice.Kind.TARGET_CHECKED, to.name(), progress.comparedKeys.get())
@@ -166,7 +170,7 @@ final class Direction implements AutoCloseable {
         return rounds.get();
     }
 
-    /** The next round compares the function libraries. */
+    /** Makes the next round compare the function libraries. */
     void compareLibraries() {
         Optional.ofNullable(follower).ifPresent(Follower::compareLibraries);
     }

@@ -15,7 +15,7 @@ import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.slf4j.LoggerFactory;
 
-/** Files of a migration. They hold the user's data, so only the user may read them. */
+/** Reads, writes, lists and deletes the files of a migration. They hold the user's data, so only the user may read them. */
 final class Folders {
     private static final TextLimits LIMITS = new TextLimits(1 << 20, 100_000, 0);
 
@@ -35,7 +35,7 @@ final class Folders {
         return format.read(new StringReader(Files.readString(file)));
     }
 
-    /** Sorted by name; none if the folder is missing. */
+    /** Lists a folder, sorted by name. A missing folder gives an empty list. */
     static List<Path> list(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -45,7 +45,7 @@ final class Folders {
         }
     }
 
-    /** With all that is in it. What cannot be deleted now is tried again at the end of the migration. */
+    /** Deletes a file, or a folder with its contents. Anything that cannot be deleted now is tried again at the end of the migration. */
     static void delete(Path path) {
         try {
             for (Path inner : list(path)) {

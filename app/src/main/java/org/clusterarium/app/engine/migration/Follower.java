@@ -30,14 +30,14 @@ import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the streams to the target, from the positions that the target has stored. For one thread. After any exception it is of no more use: a new follower
- * reads the positions again.
+ * Applies the replication streams to the target, starting at the positions that the target has stored. Not thread-safe. After any exception it must be discarded; a
+ * new follower reads the positions again.
  */
 final class Follower implements AutoCloseable {
     private static final int ROUND_COMMANDS = 5_000;
     private static final int ROUND_BYTES = 1 << 20;
     private static final int STALE_KEYS = 1_000;
-    /** With more, the streams wait until some were copied. */
+    /** With more stale keys than this, replaying the streams pauses until some have been copied. */
     private static final int MAX_STALE_KEYS = 100_000;
 
     private static final long CHECKPOINT_MILLIS = 500;
@@ -137,7 +137,7 @@ final class Follower implements AutoCloseable {
         return hasMore;
     }
 
-    /** Returns whether more is waiting. */
+    /** Work that reads a spool, and returns whether more is waiting. */
     private interface Reading {
         boolean run() throws IOException;
     }
@@ -229,7 +229,7 @@ final class Follower implements AutoCloseable {
         return hasMore;
     }
 
-    /** Returns whether the stream goes on. */
+    /** Handles one command of a stream. Returns false if the stream had to be discarded. */
     private boolean accept(Cursor cursor, NodeCommand command) {
         expiring = expiring.or(target.expiring()).or(Expiring.after(command));
         Position position = cursor.position();
@@ -258,7 +258,7 @@ final class Follower implements AutoCloseable {
         return true;
     }
 
-    /** Deletes key by key: the slots of other source masters keep their keys, and all slots keep their positions. */
+    /** Replays a flush by deleting key by key, so that the slots of other source masters keep their keys, and all slots keep their positions. */
     private void flush(Cursor cursor, Predicate<Key> isFlushed) {
         int stream = cursor.spool.number();
         long position = cursor.position().bytes();
@@ -275,7 +275,7 @@ final class Follower implements AutoCloseable {
         }
     }
 
-    /** Returns whether more can be copied at once. */
+    /** Copies a batch of stale keys from the source. Returns whether more can be copied right away. */
     private boolean copyStaleKeys() {
         if (replay.staleKeys() == 0 || !streams.isFollowing()) {
             return false;
@@ -317,7 +317,7 @@ final class Follower implements AutoCloseable {
         return before - replay.staleKeys();
     }
 
-    /** Empty if the source does not answer. That is no reason to read the positions of the target again. */
+    /** Queries the source. Returns empty after a transient failure, which is no reason to discard this follower. */
     private <T> Optional<T> fromSource(Supplier<T> question) {
         try {
             return Optional.of(question.get());
@@ -371,7 +371,7 @@ final class Follower implements AutoCloseable {
         return Pace.millis() - checkpointMillis >= CHECKPOINT_MILLIS;
     }
 
-    /** Also when nothing has changed: a write shows whether the masters of the target are still the same. */
+    /** Stores the stream positions in the target, even if nothing has changed: the write shows whether its masters are still the same. */
     private void checkpoint() {
         checkpointMillis = Pace.millis();
         cursors.forEach((spool, cursor) -> {
@@ -412,7 +412,7 @@ final class Follower implements AutoCloseable {
         return replay.staleKeys() == 0 && !areLibrariesDue;
     }
 
-    /** Since the target last had everything that the source had sent. */
+    /** Returns the time since the target last had everything that the source had sent. */
     long delayMillis() {
         return Pace.millis() - currentMillis;
     }

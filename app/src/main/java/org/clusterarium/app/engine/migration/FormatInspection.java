@@ -14,11 +14,11 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks one side of a migration which values it writes and takes. Changes nothing. */
+/** Finds out which RDB value formats one side of a migration writes and accepts. Read-only. */
 final class FormatInspection {
-    /** Above the versions of Redis, and below those of Valkey. */
+    /** An RDB version that no server uses: above those of Redis, and below those of Valkey. */
     private static final int NO_FORMAT = 79;
-    /** The formats assumed of a server that tells none and has an unknown version. No server reads what it writes, and it reads what all products share. */
+    /** The formats assumed for a server that reports none and has an unknown version. No server reads what it writes, and it reads what all products share. */
     private static final RdbVersions UNPROVEN = new RdbVersions(NO_FORMAT, NO_FORMAT, RdbVersions.SHARED);
 
     private static final int KEYS_PER_SCAN = 1_000;
@@ -39,7 +39,7 @@ final class FormatInspection {
                 formats, formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())), hasArrays);
     }
 
-    /** The name of an array; empty if there is none among the first two million keys of each master and database. */
+    /** Returns the name of a key of type array, or empty if there is none among the first two million keys of each master and database. */
     static Optional<String> findArray(Side side, Inventory inventory) {
         try (Links links = new Links(side, "SCAN")) {
             return inventory.layout().addresses().stream()

@@ -24,7 +24,7 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Asks one side of a migration what it has and permits. Changes nothing. */
+/** Collects the inventory of one side of a migration: versions, memory, keys, users and permitted commands. Read-only. */
 final class Inspection {
     private static final int DEFAULT_DATABASES = 16;
 
@@ -77,7 +77,8 @@ final class Inspection {
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
-                // in a snapshot, a value of an unknown form hides all keys after it. DUMP passes such values on unread
+                // in a snapshot, a value in an unknown format hides all keys after it; DUMP can pass such values on
+                // without parsing them
                 formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
                 refusedSwitch(),
                 links.parameter(first, "repl-backlog-size").orElse(0),
@@ -109,7 +110,7 @@ final class Inspection {
                 new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
     }
 
-    /** Each server has users of its own. */
+    /** Collects the ACL users of all masters, because each server has its own. */
     private Inventory.Users users() {
         List<AclUser> users = layout.addresses().stream()
                 .filter(master ->
@@ -155,7 +156,11 @@ final class Inspection {
                 !info.text("maxmemory_policy").orElse("noeviction").equals("noeviction"));
     }
 
-    /** @param builtIn is left out */
+    /**
+     * Returns the names in the replies, sorted.
+     *
+     * @param builtIn a name to leave out
+     */
     private static Set<String> names(Stream<@Nullable NodeReply> replies, String builtIn) {
         return replies.filter(Objects::nonNull)
                 .flatMap(reply -> reply.name().stream())
@@ -178,7 +183,7 @@ final class Inspection {
         return count;
     }
 
-    /** Without its arguments, a command is refused before it runs. */
+    /** Whether the server knows the command. It is sent without arguments, so the server rejects it instead of running it. */
     private boolean knows(NodeAddress server, String name) {
         return !links.tryAsk(server, NodeCommand.of(name)).complaint().contains("unknown command");
     }
@@ -199,7 +204,7 @@ final class Inspection {
                 .filter(answer -> !answer.equals("OK"));
     }
 
-    /** A transaction checks the rights of its commands when they are queued. It is never run. */
+    /** Returns the first command of a switch that the server refuses. The commands are only queued in a transaction, which checks the permissions, and never run. */
     private Optional<String> refusedSwitch() {
         links.ask(first, Transaction.MULTI);
         Optional<String> refused = Stream.of(

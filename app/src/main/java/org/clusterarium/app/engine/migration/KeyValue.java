@@ -41,7 +41,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     /**
      * Reads keys from their masters. Keys that cannot be read now are left out, for example while their slot moves.
      *
-     * @param isExact whether value, expiry and offset must be those of one moment
+     * @param isExact whether value, expiry and offset must be read atomically
      */
     static Map<Key, KeyValue> read(Links links, Layout layout, Collection<Key> keys, boolean isExact) {
         Map<Key, KeyValue> values = new HashMap<>();
@@ -91,7 +91,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         if (parts.size() < 2 || !(parts.get(1) instanceof NodeReply.Int expiry)) {
             return Optional.empty();
         }
-        // -2: the key was deleted between the two questions
+        // -2: the key was deleted between DUMP and PEXPIRETIME
         Optional<byte[]> payload = parts.getFirst() instanceof NodeReply.Text text && expiry.value() != -2
                 ? Optional.of(text.bytes())
                 : Optional.empty();

@@ -13,7 +13,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Gives every master of the target the function libraries of the source. Libraries that only the target ever had stay. */
+/** Copies the function libraries of the source to every master of the target. Libraries that the source never had are kept. */
 final class Libraries {
     private static final NodeCommand LIST = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 

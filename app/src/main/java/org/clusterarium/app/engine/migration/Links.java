@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 /** The connections of one thread to the servers of one side. All methods block, and throw a {@link MigrationException} if a server does not answer. */
 final class Links implements AutoCloseable {
     private static final long TIMEOUT_MILLIS = 10_000;
-    /** A server decodes at least so much of a large value in a millisecond. */
+    /** Assumed minimum speed at which a server decodes a large value. It extends the timeout for large writes. */
     private static final int BYTES_PER_MILLI = 2_000;
-    /** The system takes so much without waiting for the server. */
+    /** Writes up to this size fit into the socket buffer, and so do not block. */
     private static final int BUFFERED_BYTES = 8 << 10;
 
-    /** Clients of the source wait while it serves one page. With 500, their p99 rose by half. */
+    /** The COUNT of each SCAN. Clients of the source wait while it serves one page; with 500, their p99 latency rose by half. */
     private static final int KEYS_PER_SCAN = 200;
 
     private final Side side;
@@ -102,7 +102,7 @@ final class Links implements AutoCloseable {
         commands.forEach(buffer::add);
         long timeout = TIMEOUT_MILLIS + buffer.length() / BYTES_PER_MILLI;
         connection.timeout(timeout);
-        // a socket has no time limit for writing, and a suspended server takes nothing
+        // a socket has no write timeout, and a suspended server reads nothing
         CompletableFuture<Void> written = new CompletableFuture<>();
         if (buffer.length() > BUFFERED_BYTES) {
             var unused = written.orTimeout(timeout, TimeUnit.MILLISECONDS).exceptionally(late -> {
@@ -121,7 +121,7 @@ final class Links implements AutoCloseable {
         return Objects.requireNonNull(exchange(Map.of(server, commands)).get(server));
     }
 
-    /** An error is a reply. */
+    /** Sends a command and returns its reply, even if that is an error. */
     NodeReply tryAsk(NodeAddress server, NodeCommand command) {
         return send(server, List.of(command)).getFirst();
     }
@@ -132,7 +132,11 @@ final class Links implements AutoCloseable {
                 .getFirst();
     }
 
-    /** @throws MigrationException also for an error */
+    /**
+     * Sends a command and returns its reply.
+     *
+     * @throws MigrationException also for an error reply
+     */
     NodeReply ask(NodeAddress server, NodeCommand command) {
         return required(server, command, tryAsk(server, command));
     }
@@ -149,7 +153,7 @@ final class Links implements AutoCloseable {
         });
     }
 
-    /** Sends commands that change servers and whose effect no question shows. Returns a notice for each one that a server has confirmed, but has not counted as run. */
+    /** Sends commands whose effect cannot be queried, and checks them with INFO commandstats. Returns a notice for each one that a server confirmed but did not count. */
     List<Notice> changeCounted(Collection<NodeAddress> servers, NodeCommand... commands) {
         Map<NodeAddress, List<NodeCommand>> question = each(servers, NodeCommand.of("INFO", "commandstats"));
         Map<NodeAddress, List<NodeReply>> before = exchange(question);
@@ -188,7 +192,7 @@ final class Links implements AutoCloseable {
         return InfoReply.of(ask(server, NodeCommand.of("INFO", section)));
     }
 
-    /** A parameter of the configuration; empty if the server does not tell it. */
+    /** Returns a numeric configuration parameter, or empty if the server does not report it. */
     OptionalLong parameter(NodeAddress server, String name) {
         return tryAsk(server, NodeCommand.of("CONFIG", "GET", name)).items().stream()
                 .skip(1)
@@ -218,7 +222,7 @@ final class Links implements AutoCloseable {
         return replies.subList(1, replies.size() - 1);
     }
 
-    /** Asks the masters the same about each key. Errors are replies; keys without a master are left out. */
+    /** Sends one command per key to the key's master. Errors are returned as replies; keys without a master are left out. */
     Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, Function<Key, NodeCommand> question) {
         Map<Key, NodeReply> answers = HashMap.newHashMap(keys.size());
 
@@ -259,12 +263,12 @@ final class Links implements AutoCloseable {
         });
     }
 
-    /** Hands over all keys of a server in portions, each of one database, without the position keys. */
+    /** Scans all keys of a server, except the position keys, and passes them on in batches of one database each. */
     void scan(NodeAddress server, Consumer<List<Key>> portion) {
         scan(server, (keys, strings) -> portion.accept(keys));
     }
 
-    /** Scans the keys of a server in portions, and offers a query for the strings of each portion. Its answer can be wrong for keys that change meanwhile. */
+    /** Scans the keys of a server in batches. Each batch comes with a supplier of its string keys, which can be wrong for keys that change meanwhile. */
     void scan(NodeAddress server, BiConsumer<List<Key>, Supplier<List<Key>>> portion) {
         for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
             String cursor = "0";
@@ -287,7 +291,7 @@ final class Links implements AutoCloseable {
                 .toList();
     }
 
-    /** Any thread may call this. The next command connects again. */
+    /** Closes all connections; the next command reconnects. Any thread may call this. */
     @Override
     public void close() {
         open.values().removeIf(connection -> {

@@ -16,12 +16,12 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.text.RecordFile;
 
-/** The folder of one migration: its record, and the spools of its streams. Only one process at a time has it. Any thread may use it. */
+/** The folder of one migration: its record, and the spools of its streams. Only one process at a time can lock it. Thread-safe. */
 final class MigrationFolder implements AutoCloseable {
     private static final RecordFile<MigrationRecord> FORMAT = Folders.format("Migration", MigrationRecord.class);
     private static final String RECORD = "migration";
     private static final String STREAMS = "streams-";
-    /** 2020 in Unix time. */
+    /** The start of 2020 in Unix time, from which stream numbers count. */
     private static final long FIRST_SECOND = 1_577_836_800;
 
     private final Path path;
@@ -49,7 +49,7 @@ final class MigrationFolder implements AutoCloseable {
         }
     }
 
-    /** Takes the folder, and saves the record in it. */
+    /** Locks the folder, applies the change to its record, and saves the record. */
     static MigrationFolder take(Path path, UnaryOperator<Optional<MigrationRecord>> change) {
         try {
             ProcessLock lock = ProcessLock.ifFree(OwnerOnly.folder(path).resolve(RECORD))
@@ -85,7 +85,7 @@ final class MigrationFolder implements AutoCloseable {
         }
     }
 
-    /** Where the spools are after so many switches. */
+    /** Returns the folder of the spools that are used after this number of switches. */
     Path streams(int switches) {
         return path.resolve(STREAMS + switches);
     }
@@ -95,14 +95,14 @@ final class MigrationFolder implements AutoCloseable {
         Folders.delete(streams(record.switches() + 1));
     }
 
-    /** Higher than any before. It grows with the clock too, because the target may still have positions of a migration whose folder is gone. */
+    /** Returns a new, higher stream number. It also grows with the clock, because the target may still have positions of a migration whose folder is gone. */
     synchronized int nextStream() {
         int next = (int) Math.max(record.lastStream() + 1L, Instant.now().getEpochSecond() - FIRST_SECOND);
         save(record.withStream(next));
         return next;
     }
 
-    /** Returns a notice if files are left. */
+    /** Deletes the folder. Returns a notice if files are left. */
     Optional<Notice> delete() {
         close();
         Folders.delete(path);

@@ -170,7 +170,7 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    /** Without a stream, only a comparison that began after the request and found no change shows that the target has everything. */
+    /** Whether the switch may start. Without a stream, that needs a comparison that began after the request and found no change. */
     private boolean isQuiet(Direction current, Request wanted) {
         if (!current.streams.isScanning()) {
             return true;
@@ -209,7 +209,7 @@ public final class MigrationRun implements Migration {
         to = left;
         accepted.removeAll(MigrationService.ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
-        // before applications write, for the backlog may hold only a moment of their writes
+        // start the streams before applications write, because the backlog may hold only a moment of their writes
         Streams streams = streams();
         Direction next = turn(streams);
         try {
@@ -255,7 +255,7 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    /** If the process dies before the record is saved, the command runs again. */
+    /** Runs the pending redirect command, if any. If the process dies before the record is saved, the command runs again. */
     private void redirect() {
         Optional<String> command = folder.record().redirect();
         if (command.isEmpty()) {
@@ -285,7 +285,7 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    /** Deletes the position keys where the applications are now. Their deletion must not fill the backlog after this process has ended. */
+    /** Deletes the position keys on the side that the applications now use. Waits until the deletions are spooled, so that they do not fill the backlog later. */
     private void tidyUp(Direction current) {
         from.stillClosed().ifPresent(progress::note);
         persistently(() -> {

@@ -20,9 +20,9 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.topology.HashSlot;
 
-/** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} if they cannot. */
+/** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} on failure. */
 public final class MigrationService {
-    /** These are accepted for one start only. */
+    /** Risks whose acceptance is valid for one start only, and is not saved. */
     static final Set<Kind> ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
 
     private final Path root;
@@ -71,12 +71,12 @@ public final class MigrationService {
                 && !Collections.disjoint(record.to().servers(), to.places());
     }
 
-    /** Empty if this migration has not begun. */
+    /** Returns the record of an earlier start, or empty if this migration has not begun. */
     public Optional<MigrationRecord> earlier() {
         return earlier;
     }
 
-    /** Why there is nothing to resume or finish. A side may be read-only from a migration whose folder is gone. */
+    /** Returns the error for when there is nothing to resume or finish. It reports a side that is still read-only from a migration whose folder is gone. */
     public MigrationException notBegun() {
         return Stream.of(from, to)
                 .filter(MigrationService::hasBackups)
@@ -90,7 +90,7 @@ public final class MigrationService {
         return from;
     }
 
-    /** Changes nothing. */
+    /** Inspects both sides and returns what would be migrated. Changes nothing. */
     public MigrationPreview preview() {
         MigrationPreview preview = MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
         return preview.stopsAtArrays()
@@ -126,7 +126,7 @@ public final class MigrationService {
         return run;
     }
 
-    /** The next start runs this command first. For a switch that is done, but whose command has failed. */
+    /** Saves a redirect command that the next start runs first. Use it if a switch is done, but its command has failed. */
     public void redirectAgain(String command) {
         try (MigrationFolder folder = take(Set.of())) {
             folder.save(folder.record().redirecting(Optional.of(command)));
@@ -188,7 +188,7 @@ public final class MigrationService {
         return side.deleteUser();
     }
 
-    /** Without a record, the servers know their previous rights. */
+    /** Makes both sides writable again without a migration record, from the backups of the rights on the servers. */
     private List<Notice> reopenBoth() {
         List<Side> closed =
                 Stream.of(from, to).filter(MigrationService::hasBackups).toList();
@@ -203,7 +203,7 @@ public final class MigrationService {
     }
 
     /**
-     * Gives a deployment the rights back that a switch has taken, and ends that migration. This needs neither the other side nor the migration's folder.
+     * Restores the ACL rights that a switch has removed from a deployment, and ends that migration. This needs neither the other side nor the migration's folder.
      * The deployment lacks the writes that did not reach it.
      *
      * @param root the folder of all migrations

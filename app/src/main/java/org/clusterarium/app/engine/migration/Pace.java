@@ -28,7 +28,7 @@ final class Pace {
         throttle.sent(keys, System.nanoTime());
     }
 
-    /** A clock that never jumps. */
+    /** Returns the time of a monotonic clock in milliseconds. */
     static long millis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
@@ -37,7 +37,7 @@ final class Pace {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /** Waits until the condition holds, at most so long. */
+    /** Waits until the condition holds, or the timeout has passed. */
     static void await(long mostMillis, BooleanSupplier condition) {
         for (long enough = millis() + mostMillis; !condition.getAsBoolean() && millis() < enough; ) {
             sleep(1);

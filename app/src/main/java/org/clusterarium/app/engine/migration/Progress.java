@@ -8,7 +8,7 @@ import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
 
-/** What the threads of a migration tell each other and the user. Any thread may use it. */
+/** The state that the threads of a migration share and report to the user: counters, notes, pause and stop. Thread-safe. */
 final class Progress {
     private static final int MAX_EXAMPLES = 100;
     private static final int MAX_NOTES = 1_000;
@@ -54,7 +54,11 @@ final class Progress {
         return List.copyOf(notes);
     }
 
-    /** @param trouble empty if it has passed */
+    /**
+     * Sets the problem that the migration is waiting on.
+     *
+     * @param trouble empty if it has passed
+     */
     void waitsFor(Optional<Notice> trouble) {
         awaited = trouble;
     }
@@ -79,7 +83,7 @@ final class Progress {
         return isPaused;
     }
 
-    /** While the applications wait, nothing is tried twice. */
+    /** Turns retries off while the applications wait during a switch, and on again afterwards. */
     void hurry(boolean hurried) {
         isHurried = hurried;
     }

@@ -15,11 +15,11 @@ import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 
 /**
- * Spares a {@link Comparison} the keys that cheap commands prove to be equal. It checks one page of SCAN on a thread of its own, while the caller reads the
- * next. So each method returns the unproven keys of the <em>previous</em> call, and throws what that check has thrown. For one thread.
+ * Filters out keys that cheap commands prove equal, so that a {@link Comparison} need not dump them. It checks one SCAN page on its own thread while the caller
+ * reads the next. Each method therefore returns the unproven keys of the <em>previous</em> call, or throws that check's exception. Not thread-safe.
  */
 final class QuickCheck implements AutoCloseable {
-    /** Keeps the reply to one MGET so short that other clients hardly wait. */
+    /** Maximum length of the strings compared here. It keeps the reply to one MGET short, so that other clients hardly wait. */
     private static final int MAX_STRING_BYTES = 1 << 10;
 
     private final Direction run;
@@ -70,7 +70,7 @@ final class QuickCheck implements AutoCloseable {
         });
     }
 
-    /** The target is read first: it shows which strings are short. */
+    /** Returns the short strings that are equal on both sides. The target is read first, because it shows which strings are short. */
     private Map<Key, NodeReply> equalStrings(List<Key> strings) {
         Map<Key, NodeReply> copies = target.about(run.to.last(), strings, QuickCheck::beginning);
         // GETRANGE does not tell a missing key from an empty one
@@ -94,7 +94,7 @@ final class QuickCheck implements AutoCloseable {
         return NodeCommand.of("GETRANGE", key, 0, MAX_STRING_BYTES);
     }
 
-    /** Asks the source, unless it is scanned or a cluster. In a cluster, the keys of one command must be in one slot. */
+    /** Sends one multi-key command to the source. Returns nil in scan mode, and for a cluster, where the keys of one command must be in one slot. */
     private NodeReply askAtOnce(String name, List<Key> keys) {
         Layout from = run.from.last();
         if (keys.isEmpty() || from.isCluster() || !from.isComplete() || run.streams.isScanning()) {

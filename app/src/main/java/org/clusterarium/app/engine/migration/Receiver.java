@@ -29,12 +29,12 @@ import org.clusterarium.model.topology.SlotSet;
 final class Receiver implements AutoCloseable {
     private static final NodeCommand ACK = NodeCommand.of("REPLCONF", "ACK", 0);
     /**
-     * Valkey refuses CLUSTER SETSLOT unless all replicas of version 8 or newer acknowledge it. So the receiver takes its version back, in the only form of
-     * REPLCONF that gets no answer.
+     * The ACK for Valkey, which refuses CLUSTER SETSLOT unless all replicas of version 8 or newer acknowledge it. This ACK lowers the announced version again, in
+     * the only form of REPLCONF that gets no reply.
      */
     private static final NodeCommand ACK_TO_VALKEY = NodeCommand.of("REPLCONF", "version", "7.2.4", "ACK", 0);
 
-    /** Sentinels ignore a replica with this port. With the usual 0, they would list it as a dead replica for ever. */
+    /** Sentinels ignore a replica with this port. With the usual 0, they would permanently list it as a dead replica. */
     private static final int NO_PORT = 65_536;
 
     private static final int READ_MILLIS = 100;
@@ -87,7 +87,7 @@ final class Receiver implements AutoCloseable {
         }
     }
 
-    /** A large master does not answer while it forks. */
+    /** Returns the stable slots of the master. Retries for up to a minute, because a large master does not answer while it forks. */
     private SlotSet stableNow() throws IOException {
         for (long enough = Pace.millis() + SILENCE_MILLIS;
                 !isClosed && Pace.millis() < enough;
@@ -184,7 +184,7 @@ final class Receiver implements AutoCloseable {
         }
     }
 
-    /** Tells failures of the disk from those of the connection. */
+    /** Work on the disk, whose failures must not be mistaken for those of the connection. */
     private interface DiskWork {
         void run() throws IOException;
     }

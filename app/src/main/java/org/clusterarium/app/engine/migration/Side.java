@@ -46,11 +46,11 @@ public final class Side {
     private volatile Layout last = new Layout(false, List.of(), List.of());
 
     /**
-     * @param way the SSH server behind which it is, or empty: the same address can be another server there
+     * @param way the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
      * @param gateway in mode OPERATE
      * @param seeds the addresses that the user has named
-     * @param servers where they are reached
-     * @param sentinels asks the Sentinels where the master is reached now; empty without Sentinels, or if none answers
+     * @param servers the reachable addresses of the known servers
+     * @param sentinels asks the Sentinels for the master's current address; empty without Sentinels, or if none answers
      */
     public Side(
             String name,
@@ -72,11 +72,12 @@ public final class Side {
         return name;
     }
 
-    /** Asks all servers. Blocks. */
+    /** Polls all servers and returns the current layout. Blocks. */
     synchronized Layout look() {
         long began = Pace.millis();
         Layout layout = ask();
-        // a question fails at once if the server has closed the connection, as it does after each failover by Sentinels
+        // retry once: a query fails at once if the server has closed the connection, as it does after each failover by
+        // Sentinels
         last = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
         return last;
     }
@@ -85,7 +86,7 @@ public final class Side {
         Optional<NodeAddress> named = sentinels.get().map(NodeAddress::withoutBus);
         hasSentinels |= named.isPresent();
         if (hasSentinels && named.isEmpty()) {
-            // they may have promoted a replica on the other side of a partition
+            // no Sentinel answers: they may have promoted a replica on the other side of a partition
             return new Layout(false, List.of(), last.servers());
         }
         List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
@@ -112,14 +113,17 @@ public final class Side {
         NodeQueries.each(masters, master -> gateway.forPolling().send(master, NodeCommand.of("INFO", "server")))
                 .forEach((master, reply) -> {
                     if (reply instanceof NodeReply.Text) {
-                        // a service that hides the run id is at least told apart by its address
+                        // if a service hides the run id, the address identifies the server
                         runIds.put(master, InfoReply.of(reply).text("run_id").orElse(master.hostAndPort()));
                     }
                 });
         return runIds;
     }
 
-    /** Names the replicas that may lack keys of their masters. All their refusals count, because an earlier process may have copied the keys. Blocks. */
+    /**
+     * Returns a notice for each replica that may lack keys of its master. All writes it ever refused count, because an earlier process may have copied the keys.
+     * Blocks.
+     */
     List<Notice> replicaDoubts() {
         Layout layout = last;
         List<Notice> doubts = new ArrayList<>();
@@ -149,12 +153,16 @@ public final class Side {
         return hasSentinels;
     }
 
-    /** The result of the last look. */
+    /** Returns the layout of the last poll. */
     Layout last() {
         return last;
     }
 
-    /** @throws MigrationException if a slot has no master that answers */
+    /**
+     * Polls all servers and returns a layout that covers all slots.
+     *
+     * @throws MigrationException if a slot has no master that answers
+     */
     Layout complete() {
         Layout layout = look();
         if (!layout.isComplete()) {
@@ -172,12 +180,12 @@ public final class Side {
         return (way.isEmpty() ? "" : way + "/") + server.hostAndPort();
     }
 
-    /** The migration has begun with these {@link #places}. From now on, the master may move among them. */
+    /** Sets the {@link #places} with which the migration began. From now on, the master may move among them. */
     void recognise(List<String> places) {
         recorded = places;
     }
 
-    /** The master of the last look, if the user has named only replicas of it. They may belong to a deployment that the user does not mean. */
+    /** Returns the master of the last poll if the user has named only its replicas. They may belong to a deployment that the user does not mean. */
     Optional<String> unnamedMaster() {
         Layout layout = last;
         if (layout.isCluster() || hasSentinels && !recorded.isEmpty()) {

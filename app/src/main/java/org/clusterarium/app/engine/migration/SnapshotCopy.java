@@ -57,7 +57,7 @@ final class SnapshotCopy implements AutoCloseable {
         }
     }
 
-    /** Deletes what the target has in slots that have nothing of this stream yet. */
+    /** Deletes the target's keys in the slots that have not yet received anything from this stream. */
     void clear() throws IOException {
         SlotSet fresh = replay.before(spool.number(), 0, wanted);
         if (!fresh.isEmpty()) {
@@ -82,7 +82,7 @@ final class SnapshotCopy implements AutoCloseable {
                 before);
     }
 
-    /** After the last key that the target has confirmed. */
+    /** Returns the position after the last key that the target has confirmed. */
     Position position() {
         return new Position(position, 0);
     }

@@ -26,8 +26,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream on the disk: the snapshot of a source master, and the commands that it has sent since. The source never waits for the target, and commands can
- * be replayed if the target loses them in a failover. One thread appends, and another one reads.
+ * One replication stream on disk: the snapshot of a source master, and the commands that it has sent since. With it, the source never waits for the target, and
+ * commands can be replayed if the target loses them in a failover. One thread appends, and another one reads.
  */
 final class Spool {
     private static final RecordFile<StreamHead> FORMAT = Folders.format("Stream", StreamHead.class);
@@ -62,7 +62,7 @@ final class Spool {
         return spool;
     }
 
-    /** Empty if the snapshot did not arrive completely, or a file is damaged. */
+    /** Opens an existing spool. Returns empty if its snapshot is incomplete, or a file is damaged. */
     static Optional<Spool> open(Path folder) {
         try {
             Spool spool = new Spool(folder, Folders.read(FORMAT, folder.resolve("head")));
@@ -134,7 +134,7 @@ final class Spool {
         return end;
     }
 
-    /** Up to here the target has answered all writes. */
+    /** Returns the position up to which the target has confirmed all writes. */
     long confirmed() {
         return confirmed;
     }
@@ -143,12 +143,12 @@ final class Spool {
         confirmed = position;
     }
 
-    /** Empty while no master sends this stream. */
+    /** Returns the master that sends this stream, or empty while there is none. */
     Optional<NodeAddress> master() {
         return master;
     }
 
-    /** Changes before any byte of another connection is appended. */
+    /** Returns a counter that changes at each connect and disconnect, before any byte of a new connection is appended. */
     int connections() {
         return connections.get();
     }
@@ -171,7 +171,7 @@ final class Spool {
         connections.incrementAndGet();
     }
 
-    /** If the disk is full, the spool has as many of the bytes as {@link #end} says. */
+    /** Appends bytes of the stream. If the disk is full, {@link #end} shows how many of them were written. */
     void append(byte[] bytes, int length) throws IOException {
         boolean isFull = segments.isEmpty() || end - segments.last() >= SEGMENT_BYTES;
         if (appended == null || isFull) {
@@ -247,7 +247,7 @@ final class Spool {
             this.database = from.database();
         }
 
-        /** After the last command that was read. */
+        /** Returns the position after the last command that was read. */
         Position position() {
             return new Position(start + reader.position(), database);
         }

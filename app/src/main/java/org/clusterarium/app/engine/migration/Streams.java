@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class Streams implements AutoCloseable {
     private static final long POLL_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 200;
-    /** Each try may make the source fork. */
+    /** Upper limit of the delay after a broken full sync. The delay grows, because each attempt may make the source fork. */
     private static final long LONGEST_RETRY_MILLIS = 30_000;
 
     private static final int MAX_DOUBLINGS = 8;
@@ -51,7 +51,7 @@ final class Streams implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Where the streams were at one moment.
+     * The positions of all streams at one moment, which the target must catch up with.
      *
      * @param layout of the source just before
      */
@@ -151,7 +151,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    /** A master sends a snapshot. */
+    /** Creates the spool for a full sync that a master has started. */
     synchronized Spool begin(NodeAddress master, StreamHead head) {
         try {
             if (isClosed) {
@@ -171,12 +171,12 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    /** Whether the source refuses replicas, so that only comparing finds its changes. */
+    /** Whether the migration is in scan mode: the source refuses replicas, so only comparing finds its changes. */
     boolean isScanning() {
         return isScanning;
     }
 
-    /** The oldest first. */
+    /** Returns all spools, the oldest first. */
     Collection<Spool> all() {
         return spools.values();
     }
@@ -196,7 +196,7 @@ final class Streams implements AutoCloseable {
                                 .allMatch(master -> at(master).isPresent()));
     }
 
-    /** Why it is not following. */
+    /** Returns the reason why a stream is missing, if there is one. */
     Optional<Notice> trouble() {
         Layout layout = source.last();
         if (!layout.isComplete()) {
@@ -211,7 +211,7 @@ final class Streams implements AutoCloseable {
 
     /** Streams that no master will continue. */
     List<Spool> ended() {
-        // each master is asked once, for a connection can come and go meanwhile
+        // read each master's stream only once, because a connection can come and go meanwhile
         Layout layout = source.last();
         List<Spool> followed = layout.addresses().stream()
                 .flatMap(master -> at(master).stream())
@@ -232,7 +232,7 @@ final class Streams implements AutoCloseable {
         Folders.delete(spool.folder());
     }
 
-    /** The slots that the snapshot of a stream decides: a later snapshot knows better. */
+    /** Returns the slots for which this stream's snapshot is authoritative: those it claims, minus those that a later snapshot claims. */
     SlotSet claimedBy(Spool spool) {
         return spool.head().claimed().minus(claimedAfter(spool));
     }
@@ -244,7 +244,7 @@ final class Streams implements AutoCloseable {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** Asks the masters how far they are. Empty unless all of them are followed. */
+    /** Asks the masters for their current replication offsets. Returns empty unless all of them are followed. */
     Optional<Goal> goal(Links links) {
         Layout layout = source.last();
         Map<Spool, Long> positions = new HashMap<>();
@@ -261,7 +261,7 @@ final class Streams implements AutoCloseable {
         return isWhole ? Optional.of(new Goal(layout, positions)) : Optional.empty();
     }
 
-    /** There is something to do for the thread that writes to the target. */
+    /** Wakes the thread that writes to the target. */
     void arrived() {
         if (news.availablePermits() == 0) {
             news.release();

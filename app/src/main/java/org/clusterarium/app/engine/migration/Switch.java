@@ -21,18 +21,17 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Makes the target the deployment that applications use. Until the record says so, every failure leaves the source as it was.
- *
+ * The cutover of a migration: makes the target the deployment that applications use. Until the record is saved, any failure leaves the source as it was.
  * <ol>
- *   <li>The masters of the source pause writes. The pause ends by itself, also if this process dies.
- *   <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
- *   <li>The source becomes read-only.
- *   <li>The target shows that it has not changed since the comparison.
- *   <li>The replication offsets of the target are saved. The old deployment will follow from there, without a copy.
+ * <li>The masters of the source pause writes. The pause expires automatically, even if this process dies.
+ * <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
+ * <li>The source becomes read-only.
+ * <li>The target is checked for changes since the comparison.
+ * <li>The replication offsets of the target are saved. The old deployment will follow from there, without a full copy.
  * </ol>
  */
 final class Switch {
-    /** Leaves time for the other steps within one second. */
+    /** Timeout for the last writes to reach the target. It leaves time for the other steps within one second. */
     private static final long DRAIN_MILLIS = 600;
 
     private static final long REPLICAS_MILLIS = 300;
@@ -55,10 +54,10 @@ final class Switch {
     }
 
     /**
-     * Returns when the record names the target as the deployment in use.
+     * Switches, and returns when the record names the target as the deployment in use.
      *
      * @param canFollow whether the target accepts replicas
-     * @param writingUsers of the source, which the user knows to keep the right to write
+     * @param writingUsers users of the source that keep the right to write, as the user has accepted
      * @throws MigrationException if it has not switched
      */
     void run(String redirect, boolean canFollow, Set<String> writingUsers) {
@@ -104,7 +103,7 @@ final class Switch {
         }
     }
 
-    /** A master without replicas keeps no commands. It begins when a replica asks, even if that one leaves at once. */
+    /** Makes the master create its replication backlog. A master without replicas has none until a replica asks to sync, even if that one leaves at once. */
     private void createBacklog(NodeAddress master) {
         BooleanSupplier isActive = () -> target.links()
                         .info(master, "replication")
@@ -123,7 +122,7 @@ final class Switch {
         }
     }
 
-    /** Until the target has everything that the source has now. */
+    /** Applies the streams until the target has everything that the source has now. Postpones the switch on timeout. */
     private void drain(long mostMillis, BooleanSupplier isClean) {
         long enough = Pace.millis() + mostMillis;
         Optional<Streams.Goal> goal = direction.streams.goal(source.links());
@@ -138,7 +137,7 @@ final class Switch {
         throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
     }
 
-    /** A failover of the target right after the switch must not lose the last writes. */
+    /** Waits until a replica of each target master has the last writes, so that a failover right after the switch does not lose them. */
     private void awaitReplicas() {
         List<NodeAddress> replicated = direction.target.layout().masters().stream()
                 .filter(Layout.Master::hasReplicas)
@@ -196,7 +195,7 @@ final class Switch {
         }
     }
 
-    /** Since the writes were paused. */
+    /** Returns the time since writes were paused. */
     long millis() {
         return Pace.millis() - beganMillis;
     }

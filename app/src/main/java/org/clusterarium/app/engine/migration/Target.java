@@ -37,14 +37,14 @@ import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
-/** The deployment that is written to. For one thread. All methods block, and throw a {@link MigrationException} if they cannot do all. */
+/** Writes to the target deployment of a migration. Not thread-safe. All methods block, and throw a {@link MigrationException} if they cannot complete. */
 final class Target implements AutoCloseable {
     private static final String CLIENT_NAME = "clusterarium-migration";
     private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
     private static final Set<String> OWN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
 
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
-    /** How long a write waits for a slot that is moving. After that the user is told. */
+    /** After a write has waited this long, for example for a moving slot, the user is notified and retries slow down. */
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private static final long DENIED_MILLIS = 10_000;
@@ -113,7 +113,7 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /** Begins to count writes anew. */
+    /** Starts a new count of the writes to the target. */
     WriteCounter countWrites(WriteCommands commands) {
         WriteCounter counter = new WriteCounter(links, layout.addresses(), commands);
         confirmed = counter::sent;
@@ -129,7 +129,7 @@ final class Target implements AutoCloseable {
         layout = now;
     }
 
-    /** @throws MigrationException if the target, or this program, cannot take so many bytes at once */
+    /** @throws MigrationException if the target, or this program, cannot handle a value of this size */
     void requireRoom(byte[] key, long bytes) {
         if (bytes > longestWord) {
             throw new MigrationException(Kind.VALUE_TOO_LARGE, KeyName.of(key), bytes, longestWord);
@@ -154,7 +154,7 @@ final class Target implements AutoCloseable {
     /**
      * Runs transactions.
      *
-     * @param failed hears of each key that is not as it should be afterwards
+     * @param failed receives each key whose write failed or had no effect
      */
     void apply(List<Transaction> transactions, Consumer<Key> failed) {
         run(transactions, true, (transaction, replies) -> {
@@ -197,7 +197,7 @@ final class Target implements AutoCloseable {
         return layout.masterOf(part.slot()).orElseThrow().address();
     }
 
-    /** Repeats what the target has refused for the moment, as long as no master has changed. */
+    /** Sends the parts, and retries those that the target refused temporarily, as long as no master has changed. */
     private void run(List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
         long began = Pace.millis();
         List<Transaction> left = parts;
@@ -282,7 +282,7 @@ final class Target implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Hands over the keys of the slots in portions, without those that the source cannot have. */
+    /** Scans the keys of the slots and passes them on in batches, without those that the source cannot have. */
     void scan(SlotSet slots, Values values, Consumer<List<Key>> portion) {
         for (Layout.Master master : layout.masters()) {
             if (!master.slots().and(slots).isEmpty()) {
@@ -312,7 +312,11 @@ final class Target implements AutoCloseable {
         return count.get();
     }
 
-    /** @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that */
+    /**
+     * Polls the masters for evictions, expiries and NOPERM errors.
+     *
+     * @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that
+     */
     void watchMemory() {
         links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace", "errorstats")))
                 .forEach((master, replies) -> {
@@ -339,7 +343,7 @@ final class Target implements AutoCloseable {
         return info.hasVolatileKeys() || info.number("expired_keys").orElse(0) > 0 ? Expiring.KEYS : Expiring.NOTHING;
     }
 
-    /** As of the last {@link #watchMemory}. */
+    /** Returns whether keys or hash fields expire in the target, as of the last {@link #watchMemory}. */
     Expiring expiring() {
         return expiring;
     }
@@ -357,7 +361,11 @@ final class Target implements AutoCloseable {
                 .toList());
     }
 
-    /** @param slots how many have a position key */
+    /**
+     * Deletes the position keys, and verifies that they are gone.
+     *
+     * @param slots the number of slots that have a position key
+     */
     void deletePositions(int slots) {
         delete(IntStream.range(0, slots).mapToObj(PositionKeys::of).toList());
         if (positions(slots).stream().anyMatch(stored -> !stored.items().isEmpty())) {

@@ -12,13 +12,13 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
 
 /**
- * Turns values of the source into commands that the target takes, and decides what it cannot store.
+ * Converts values of the source into commands that the target accepts, and decides what it cannot store.
  *
- * @param isWayBack whether the applications have switched: the target then has keys that were left out on the way there
- * @param accepted risks: what the target cannot store is left out
+ * @param isWayBack whether the applications have switched: the target then has keys that the first direction left out
+ * @param accepted the accepted risks; with them, values that the target cannot store are left out
  */
 record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBack) {
-    /** With fewer keys, a loss of half of them can be ordinary work. */
+    /** Below this number of keys, losing half of them can be normal activity. */
     private static final int MANY_KEYS = 100;
 
     /** Whether the source can have such a key. Other keys of the target are never deleted. */
@@ -36,7 +36,7 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
     }
 
     /**
-     * A master that restarts without its data would empty the only copy that is left.
+     * Refuses if a source master has lost most of its keys. After a restart without data, following it would empty the only remaining copy.
      *
      * @param before keys of its slots in the target
      */

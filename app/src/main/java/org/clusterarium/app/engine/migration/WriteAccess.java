@@ -22,11 +22,11 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a deployment read-only for its applications, and writable again. It takes the right to write from all ACL users. The migration still writes there, as
- * a user of its own whose password only this process knows. For one thread.
+ * Makes a deployment read-only for its applications, and writable again, by removing the write permission from all ACL users. The migration still writes there with
+ * its own user, whose password only this process knows. Not thread-safe.
  *
- * <p>The previous rights are in the record, and in a {@linkplain MigrationUsers#backupOf backup user} on each server. A server saves and forgets its backup
- * users together with the changed rights.
+ * <p>The previous rights are in the record, and in a {@linkplain MigrationUsers#backupOf backup user} on each server. A server persists or loses its backup users
+ * together with the changed rights.
  */
 final class WriteAccess implements AutoCloseable {
     private static final String USER = MigrationUsers.WRITER;
@@ -98,12 +98,16 @@ final class WriteAccess implements AutoCloseable {
         record(layout, user -> Optional.of(user).filter(any -> !MigrationUsers.contains(user)));
     }
 
-    /** Takes into the record what only the servers know of their previous rights. */
+    /** Copies the previous rights from the backup users on the servers into the record. */
     void recallBackups(Layout layout) {
         record(layout, MigrationUsers::originalOf);
     }
 
-    /** @param owner for the name of a user: whose rights it has; empty to leave it out */
+    /**
+     * Adds the rights of users to the record, unless it has them already.
+     *
+     * @param owner maps a user name to the user whose rights it holds; empty to skip it
+     */
     private void record(Layout layout, Function<String, Optional<String>> owner) {
         List<Rights> all = new ArrayList<>(folder.record().closed());
         for (NodeAddress server : layout.servers()) {
@@ -127,7 +131,7 @@ final class WriteAccess implements AutoCloseable {
         return closed().stream().filter(rights -> rights.server().equals(server.hostAndPort()));
     }
 
-    /** After {@link #remember}. Administrators can still move slots. */
+    /** Creates the backup users and removes the write permission. Call it after {@link #remember}. Administrators can still move slots. */
     void close(Layout layout) {
         change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
         layout.servers().forEach(server -> requireRights(server, MigrationUsers::backupOf));
@@ -159,7 +163,7 @@ final class WriteAccess implements AutoCloseable {
         });
     }
 
-    /** A server that has restarted, or was not there during the switch, would take writes. */
+    /** Makes a read-only deployment read-only again on all servers. A server that has restarted, or was down during the switch, would accept writes. */
     void keepClosed() {
         if (!closed().isEmpty()) {
             links.close();
@@ -186,11 +190,15 @@ final class WriteAccess implements AutoCloseable {
                         .toList()));
     }
 
-    /** @param holder for the name of a user: which user must have its previous rights */
+    /**
+     * Verifies the rights on a server.
+     *
+     * @param holder maps a user name to the user that must have its previous rights
+     */
     private void requireRights(NodeAddress server, UnaryOperator<String> holder) {
         Map<String, String> now =
                 AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
-        // Redis 7.0 tells the rules in an order of its own
+        // Redis 7.0 reports the rules in its own order
         Function<String, Set<String>> words = rules -> Set.copyOf(List.of(rules.split(" ")));
         if (at(server)
                 .anyMatch(rights -> !words.apply(rights.commands())
@@ -199,7 +207,7 @@ final class WriteAccess implements AutoCloseable {
         }
     }
 
-    /** The servers that have a file in which they may have saved their users. */
+    /** Returns a notice that lists the servers with a configuration or ACL file, in which they may have saved the changed users. */
     Optional<Notice> savedRights() {
         String servers = side.last().servers().stream()
                 .filter(server -> !links.info(server, "server")
@@ -214,7 +222,11 @@ final class WriteAccess implements AutoCloseable {
         return Optional.of(Notice.of(Notice.Kind.SAVED_RIGHTS, servers)).filter(any -> !servers.isEmpty());
     }
 
-    /** @throws MigrationException unless all masters take writes afterwards */
+    /**
+     * Restores the rights.
+     *
+     * @throws MigrationException unless all masters accept writes afterwards
+     */
     void openMasters() {
         open();
         if (!closed().isEmpty()
@@ -224,7 +236,7 @@ final class WriteAccess implements AutoCloseable {
         }
     }
 
-    /** Which servers are still read-only, and how to change that. */
+    /** Returns a notice with the servers that are still read-only, and the commands that make them writable. */
     Optional<Notice> stillClosed() {
         String servers = closed().stream().map(Rights::server).distinct().collect(Collectors.joining(", "));
         String commands = closed().stream()
@@ -236,15 +248,15 @@ final class WriteAccess implements AutoCloseable {
                 .filter(any -> !servers.isEmpty());
     }
 
-    /** Ends a pause of writes. It also ends by itself, so a failure does no harm. */
+    /** Ends a pause of writes. The pause also expires automatically, so a failure does no harm. */
     void unpause() {
         quietly(NodeCommand.of("CLIENT", "UNPAUSE"));
     }
 
     /**
-     * Disconnects the clients of a read-only deployment, so that they look for the other one. A client that waits for a list would take what is replayed.
+     * Disconnects the clients of a read-only deployment, so that they reconnect to the other one. A client blocked on a list would consume replayed elements.
      *
-     * @return the commands that a server has only confirmed
+     * @return notices for commands that a server confirmed but did not count as run
      */
     List<Notice> dismissClients() {
         return closed().isEmpty()
@@ -267,7 +279,7 @@ final class WriteAccess implements AutoCloseable {
         return doubts;
     }
 
-    /** Now and then tries again to open servers that did not answer. They would refuse writes after a failover. */
+    /** Retries, at most once a second, to make servers writable that did not answer earlier. They would refuse writes after a failover. */
     void openLate() {
         if (!closed().isEmpty() && Pace.millis() - triedMillis > RETRY_MILLIS) {
             triedMillis = Pace.millis();
@@ -299,7 +311,7 @@ final class WriteAccess implements AutoCloseable {
         return NodeCommand.of("ACL", "DELUSER", MigrationUsers.backupOf(rights.user()));
     }
 
-    /** Deletes the user of the migration, where it exists. Returns the users of the migration that are left without need. */
+    /** Deletes the migration's ACL user on all servers. Returns a notice for each migration user that remains although it is no longer needed. */
     List<Notice> deleteUser() {
         List<Notice> left = new ArrayList<>();
         for (NodeAddress server : side.last().servers()) {

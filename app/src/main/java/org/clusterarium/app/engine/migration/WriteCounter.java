@@ -28,12 +28,12 @@ final class WriteCounter {
         this.callsAtStart = calls();
     }
 
-    /** The target has confirmed the command. */
+    /** Counts a command that the target has confirmed, if it is a write. */
     void sent(NodeCommand command) {
         sent += commands.contains(command) ? 1 : 0;
     }
 
-    /** Libraries are written apart from the keys, and each switch compares them. */
+    /** Whether calls of this command count. FUNCTION does not: libraries are written separately from the keys, and each switch compares them. */
     private boolean isCounted(String name) {
         return commands.contains(name) && !name.startsWith("function|");
     }
@@ -43,7 +43,7 @@ final class WriteCounter {
         return callsAtStart.isPresent();
     }
 
-    /** Asks the masters. */
+    /** Asks the masters whether they have run a different number of writes than the migration has sent. */
     boolean differs() {
         return isCounting() && !calls().equals(OptionalLong.of(callsAtStart.orElseThrow() + sent));
     }

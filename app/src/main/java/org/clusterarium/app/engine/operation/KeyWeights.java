@@ -26,11 +26,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Measures the keys of slots with MEMORY USAGE, which for a key of many parts looks at five of them. A node is asked for a few hundred keys at a time,
- * which takes it less than a millisecond, and serves its clients between.
+ * Measures the keys of slots with MEMORY USAGE, which samples five elements of a collection. A node is asked for a few hundred keys at a time, which takes it less
+ * than a millisecond, and serves its clients between.
  */
 public final class KeyWeights {
-    /** Keys that are listed at once. */
+    /** Maximum number of keys listed in one round trip. */
     private static final int LISTED = 5_000;
 
     private final ClusterGateway gateway;
@@ -62,12 +62,12 @@ public final class KeyWeights {
     }
 
     /**
-     * What there is.
+     * The measured key sizes of some slots on one node.
      *
-     * @param seen keys that were looked at
-     * @param keys of each slot that has any
-     * @param bytes of the same slots, estimated where some keys were not looked at
-     * @param isTold whether the node may be asked
+     * @param seen number of keys that were measured
+     * @param keys key count of each non-empty slot
+     * @param bytes size of each non-empty slot, estimated where only a sample was measured
+     * @param isTold whether the node answers CLUSTER COUNTKEYSINSLOT
      */
     public record Weights(
             List<Heavy> heavy, long seen, Map<Integer, Long> keys, Map<Integer, Long> bytes, boolean isTold) {
@@ -76,7 +76,7 @@ public final class KeyWeights {
             return keys.values().stream().mapToLong(Long::longValue).sum();
         }
 
-        /** The worst of those that keep their master silent for longer than the others wait for it. */
+        /** The slowest key whose migration blocks its master for at least the node timeout, if any. */
         public Optional<Heavy> stalling(long nodeTimeoutMillis) {
             return heavy.stream()
                     .filter(one -> one.millis() >= nodeTimeoutMillis)
@@ -91,9 +91,9 @@ public final class KeyWeights {
     }
 
     /**
-     * Never fails: what the node does not tell is not seen.
+     * Measures the keys of these slots on a node. Never fails: keys that the node does not report are left out.
      *
-     * @param maxKeys of each database; with more of them some of each slot are looked at
+     * @param maxKeys limit per database; above it, each slot is sampled
      */
     public CompletionStage<Weights> at(NodeAddress node, SlotSet slots, long maxKeys) {
         Search search = new Search(node);
@@ -107,7 +107,7 @@ public final class KeyWeights {
                 .thenCombine(mayAsk(node, slots), (end, isTold) -> end.found(isTold));
     }
 
-    /** Slots without keys, and those of which the node does not tell, look the same in the counts. */
+    /** Whether the node answers COUNTKEYSINSLOT. The counts alone cannot distinguish an empty slot from a refused command. */
     private CompletionStage<Boolean> mayAsk(NodeAddress node, SlotSet slots) {
         int any = slots.ranges().getFirst().first();
         return gateway.send(node, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(any)))
@@ -115,7 +115,7 @@ public final class KeyWeights {
                 .exceptionally(refused -> false);
     }
 
-    /** One node; its parts come one after the other. */
+    /** The scan of one node. Its batches run one after the other. */
     private final class Search {
         private final NodeAddress node;
         private final List<Heavy> heavy = new ArrayList<>();
@@ -197,7 +197,7 @@ public final class KeyWeights {
             return found;
         }
 
-        /** Strings travel much faster than what both ends have to take apart. */
+        /** Records the big keys with their TYPE: strings migrate much faster than collections, which both ends must serialize and parse. */
         private CompletionStage<Void> typed(int database, List<Heavy> found) {
             return gateway.sendAll(
                             node,
@@ -217,7 +217,7 @@ public final class KeyWeights {
                     });
         }
 
-        /** Keys that were not looked at count as the average of the small ones. */
+        /** Builds the result. Keys that were not measured count with the average size of the small ones. */
         Weights found(boolean isTold) {
             Sample all = samples.values().stream().reduce(Sample.NONE, Sample::plus);
             Map<Integer, Long> bytes = new TreeMap<>();
@@ -230,7 +230,7 @@ public final class KeyWeights {
         }
     }
 
-    /** Some keys of a slot. */
+    /** Count and size of the measured keys of a slot, in total and without the big keys. */
     private record Sample(long keys, long bytes, long small, long smallBytes) {
         static final Sample NONE = new Sample(0, 0, 0, 0);
 
@@ -248,7 +248,7 @@ public final class KeyWeights {
         }
     }
 
-    /** How fast keys are looked at, so that clients of the servers do not notice it. Safe to share between servers. */
+    /** Limits the rate at which keys are measured, so that clients do not notice the scan. Safe to share between servers. */
     public static final class ScanPace {
         /** No limit, for a move that has begun: its clients wait for it anyway. */
         public static final ScanPace FREE = new ScanPace(0, SurveyProgress.NONE, 0);
@@ -259,10 +259,10 @@ public final class KeyWeights {
         private final AtomicLong looked = new AtomicLong();
 
         /**
-         * Leaves a server at least as much time for its clients as it needs for us.
+         * Leaves a server at least as much time for its clients as the scan takes.
          *
-         * @param keysPerSecond of one server, at most
-         * @param nodes that are looked at
+         * @param keysPerSecond limit per server
+         * @param nodes number of nodes that are scanned
          */
         public ScanPace(long keysPerSecond, SurveyProgress progress, int nodes) {
             this.keysPerSecond = keysPerSecond;
@@ -271,10 +271,10 @@ public final class KeyWeights {
         }
 
         /**
-         * The next keys may be looked at when the stage ends.
+         * Reports progress and pauses after a batch of keys.
          *
-         * @param nanos that the last ones took
-         * @return a stage that fails if the result is not wanted any more
+         * @param nanos how long the batch took
+         * @return a stage that completes when the next batch may start, or fails if the scan was cancelled
          */
         CompletionStage<Void> after(int keys, long nanos) {
             if (keysPerSecond == 0) {

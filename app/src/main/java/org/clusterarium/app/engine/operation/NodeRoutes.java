@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Where nodes are, by the addresses they announce, and what they need from servers that send them keys. */
+/** The announced addresses of the nodes of an operation, and the port and credentials that MIGRATE needs to reach each of them. */
 public final class NodeRoutes {
     private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
     private final List<NodeId> masters;
@@ -60,7 +60,7 @@ public final class NodeRoutes {
         this.secrets = secrets;
     }
 
-    /** Members that the others held for dead before the operation began, or went on. */
+    /** Members that were flagged FAIL when the operation started or resumed. */
     public List<NodeId> dead() {
         return dead;
     }
@@ -79,7 +79,7 @@ public final class NodeRoutes {
         return address;
     }
 
-    /** MIGRATE from a source to the node, with the port and the login that it takes. */
+    /** The MIGRATE command that sends keys from the source to this node, with the right port and credentials. */
     public MigrateCommand migrateTo(NodeId node, NodeAddress source) {
         NodeAddress target = ports.between(source, addressOf(node));
         return new MigrateCommand(
@@ -103,7 +103,7 @@ public final class NodeRoutes {
                 .toList();
     }
 
-    /** Whether the password of some server is several words. */
+    /** Whether the password of any server contains whitespace. */
     public boolean hasPasswordWithSpaces() {
         return addresses.values().stream()
                 .flatMap(address -> secrets.secretFor(address).stream())
@@ -122,11 +122,11 @@ public final class NodeRoutes {
     }
 
     /**
-     * At which ports servers send keys to each other. Those with {@code tls-cluster} use TLS, and others do not, whichever port we have reached them
-     * by: a MIGRATE to the wrong port waits for its timeout ({@code cluster.c}, migrateGetSocket).
+     * Chooses the port for MIGRATE between two servers. A source uses TLS only if it has {@code tls-cluster}, regardless of how we connect.
+     * A MIGRATE to the wrong port waits for its timeout ({@code cluster.c}, migrateGetSocket).
      */
     static final class PeerPorts {
-        /** The ports of servers that were not asked: those that they announce. */
+        /** Uses the announced ports, without asking the servers. */
         static final PeerPorts AS_ANNOUNCED = new PeerPorts(Map.of());
 
         private static final List<NodeCommand> QUESTIONS = Stream.of(
@@ -140,7 +140,7 @@ public final class NodeRoutes {
             this.settings = settings;
         }
 
-        /** Asks all beside each other; {@link #of} takes the answers. */
+        /** Queries the port settings of all nodes in parallel; pass the result to {@link #of}. */
         static Map<String, CompletableFuture<List<NodeReply>>> ask(
                 ClusterGateway gateway, Collection<NodeAddress> nodes) {
             Map<String, CompletableFuture<List<NodeReply>>> asked = new HashMap<>();
@@ -153,9 +153,9 @@ public final class NodeRoutes {
         }
 
         /**
-         * Blocks until all have answered. For those that may not tell, what they announce has to do.
+         * Blocks until all servers have replied. If a server refuses CONFIG GET, the announced port is used.
          *
-         * @throws RefusedException if one gives no answer
+         * @throws RefusedException if a server does not reply
          */
         static PeerPorts of(Map<String, CompletableFuture<List<NodeReply>>> asked) {
             Map<String, Map<String, String>> settings = new HashMap<>();

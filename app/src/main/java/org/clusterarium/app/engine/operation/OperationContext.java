@@ -11,11 +11,11 @@ import org.clusterarium.model.deployment.ClusterGateway;
 /**
  * The connections, credentials and folders of an operation.
  *
- * @param gateway that permits what steps need
- * @param secrets with which servers log in at others to send them keys
- * @param data for backups
- * @param backups folder that backups are written to; made when it is needed
- * @param time in which steps wait for the servers
+ * @param gateway must permit the commands that the steps need
+ * @param secrets credentials that servers use to log in to each other for MIGRATE
+ * @param data connections for backup and restore
+ * @param backups folder that backups are written to; created when needed
+ * @param time clock for the waits and timeouts of steps
  */
 public record OperationContext(
         ClusterGateway gateway, SecretSupplier secrets, DataSource data, Path backups, StepTime time) {
@@ -24,9 +24,9 @@ public record OperationContext(
         this(gateway, secrets, data, backups, StepTime.REAL);
     }
 
-    /** The time in which the steps of an operation wait. */
+    /** The clock and timer of an operation's steps: real or simulated. */
     public interface StepTime {
-        /** That of this machine. */
+        /** The system clock. */
         StepTime REAL = new StepTime() {
             @Override
             public long nanoTime() {
@@ -55,10 +55,10 @@ public record OperationContext(
         /** Runs a task after a pause, on any thread. */
         void after(long nanos, Runnable task);
 
-        /** Completes an answer with something else if it takes longer. */
+        /** Completes {@code answer} with {@code otherwise} if it is not done within {@code millis}. */
         <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise);
 
-        /** Lets time go by until there is something to do, and takes it. */
+        /** Waits until the inbox has a task, then removes and returns it. */
         Runnable next(BlockingQueue<Runnable> inbox) throws InterruptedException;
     }
 }

@@ -6,16 +6,16 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * How hard an operation drives the servers.
+ * Options for running an operation: how hard it drives the servers, and which risks are accepted.
  *
  * @param move how slots are moved
- * @param openSlots most slots of a step that are open at once, at least 1
- * @param relayed masters whose keys this operation may have copied before it marked their slots, and that never ceased to be masters since
- * @param accepted of {@link #HARM}, what a person was told of and accepts
+ * @param openSlots maximum number of slots of a step that are open at once, at least 1
+ * @param relayed masters whose keys this operation may have copied before it marked their slots, and that have stayed masters since
+ * @param accepted the risks from {@link #HARM} that the user has seen and accepted
  */
 public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed, Set<PlanObstacle> accepted) {
 
-    /** Keys that stop their masters for longer than the node timeout, those that cost a target others, and servers that Sentinels forget. */
+    /** Risks the user can accept: a key blocks its master for longer than the node timeout, a target evicts keys, or Sentinels forget a server. */
     public static final Set<PlanObstacle> HARM =
             Set.of(PlanObstacle.KEY_STALLS, PlanObstacle.TARGET_EVICTS, PlanObstacle.SERVER_FORGOTTEN);
 
@@ -28,7 +28,7 @@ public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed
         return new RunnerOptions(other, openSlots, relayed, accepted);
     }
 
-    /** Returns a copy with another number of open slots, and other {@link #accepted} harm. */
+    /** Returns a copy with another number of open slots and other {@link #accepted} risks. */
     public RunnerOptions with(int open, Set<PlanObstacle> harm) {
         return new RunnerOptions(move, open, relayed, harm);
     }
@@ -38,7 +38,7 @@ public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed
         return new RunnerOptions(move, openSlots, masters, accepted);
     }
 
-    /** @throws IllegalArgumentException below 1 */
+    /** @throws IllegalArgumentException if {@code openSlots} is below 1 */
     public RunnerOptions {
         if (openSlots < 1) {
             throw new IllegalArgumentException("At least one slot at a time must be open");

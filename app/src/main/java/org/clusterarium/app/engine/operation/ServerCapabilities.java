@@ -43,39 +43,37 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What the servers can do that take part in moves of slots: found out by asking them. Their versions count only for what cannot be asked: faults
- * ({@link org.clusterarium.model.parse.KnownDefect}), and the formats of servers before 7.0.
+ * What the servers involved in slot moves support, found out by querying them. Version numbers are used only for what cannot be queried:\nknown bugs
+ * ({@link org.clusterarium.model.parse.KnownDefect}) and the data formats of servers before 7.0.
  */
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
     public static final ServerCapabilities MINIMAL =
             new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED);
 
-    /**
-     * Most slots of one task of the servers: each forks its source once, and a pause throws away what of it was sent.
-     */
+    /** Maximum slots per atomic migration task. Each task forks its source once, and a pause discards what the task has sent. */
     private static final int SLOTS_PER_TASK = 4_096;
 
-    /** Every time that slots change hands all nodes write it to their disks, and let their clients wait. */
+    /** Slots per relayed step. On each change of slot ownership, all nodes write their config to disk while clients wait. */
     private static final int RELAYED_PER_STEP = 256;
 
-    /** A small lab spends more time on each step and each wave than on their keys. */
+    /** Slots per step in a small lab, where the overhead of each step and wave outweighs the time for the keys. */
     private static final int LAB_SLOTS_PER_STEP = 1_024;
 
-    /** A node with less memory in use holds no key that MIGRATE would not bring over within its first timeout. */
+    /** Below this memory use, a node holds no key too big for the first MIGRATE timeout. */
     private static final long LARGE_BYTES = 64 << 20;
 
     /** Several sources may feed one target. A source opens and closes the slots of one step while the keys of another travel, so it never waits for us. */
     private static final MoveConcurrency BY_MIGRATE = new MoveConcurrency(2, 16);
 
-    /** A source of MIGRATESLOTS has one job, for cancelling ends all of them; a target may take from several. */
+    /** Concurrency for MIGRATESLOTS: one job per source, because cancelling ends all its jobs. A target may import from several sources. */
     private static final MoveConcurrency PUSHED = new MoveConcurrency(1, 8);
 
     private final Map<NodeId, ServerFeatures> said;
     private final Set<NodeId> withOpenSlots;
     private final Set<Route> relayed;
     private final PeerPorts ports;
-    /** By their targets, slots that the servers have failed to move by themselves, or should not. */
+    /** Per target, the slots that must not use atomic migration: it has failed for them, or the target's replicas are too old. */
     private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
 
     private ServerCapabilities(
@@ -87,21 +85,20 @@ public final class ServerCapabilities {
     }
 
     /**
-     * Asks both ends of each move, and of each copy that a replica will take of its master. Blocks until all have answered; who does not tell
-     * what it can do has no skills.
+     * Queries both ends of each move and of each full sync. Blocks until all have answered; a feature that a server does not report counts as unsupported.
      *
      * @param plan for nodes that are about to join
      * @param steps as they will be carried out
      * @param now the cluster as its nodes describe themselves
-     * @throws IllegalStateException if a node gives no answer, if keys would move to a node that does not have their database or cannot read them,
-     *     or if a node would follow a master whose data it cannot read
+     * @throws IllegalStateException if a node gives no answer, if keys would move to a node that does not have their database or cannot read them, or if a node
+     *     would follow a master whose data it cannot read
      */
     public static ServerCapabilities ask(
             OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {
         Set<Route> routes = new LinkedHashSet<>();
         Set<Route> copies = new LinkedHashSet<>();
         Set<Route> compared = new LinkedHashSet<>();
-        // these may come back with another version, and are looked at then
+        // these may come back with another version, and are checked then
         Set<NodeId> restarted = steps.stream()
                 .flatMap(step ->
                         step instanceof PlanStep.VerifyRestart verify ? verify.nodes().stream() : Stream.empty())
@@ -114,7 +111,7 @@ public final class ServerCapabilities {
             } else if (step instanceof PlanStep.Replicate replicate && !restarted.contains(replicate.node())) {
                 copies.add(new Route(replicate.master(), replicate.node()));
             } else if (step instanceof PlanStep.DeleteCopies delete) {
-                // nothing travels, but each of their databases is looked at
+                // no keys move, but each database of these nodes is inspected
                 compared.add(new Route(delete.node(), delete.owner()));
             } else if (step instanceof PlanStep.DeleteSlots delete) {
                 compared.add(new Route(delete.node(), delete.node()));
@@ -177,7 +174,7 @@ public final class ServerCapabilities {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** Known now, and not when a slot is open. */
+    /** Refuses a step that the servers cannot carry out. Checked up front, so that it does not fail while a slot is open. */
     private void requireWay(OperationContext context, PlanStep step, NodeRoutes addresses, ClusterTopology now) {
         if (step instanceof PlanStep.MoveSlots moved) {
             if (!driver(moved.move()).isAtomic()) {
@@ -197,7 +194,7 @@ public final class ServerCapabilities {
         }
     }
 
-    /** Servers that move slots by themselves delete first what the target has of them: a client may have written it. */
+    /** Refuses if the target counts keys that none of its slots shows. Atomic migration would delete them, and a client may have written them. */
     private void requireShown(OperationContext context, NodeId target, NodeRoutes addresses, ClusterTopology now) {
         long hidden = now.node(target)
                 .flatMap(node -> of(target)
@@ -210,9 +207,7 @@ public final class ServerCapabilities {
         }
     }
 
-    /**
-     * MIGRATE writes at both ends, and clients write to the new owner. Memory counts only there: a master that is full gives slots away to have room again.
-     */
+    /** Refuses if an end rejects writes: MIGRATE writes at both. Full memory counts only at the target, because a full master gives slots away to make room. */
     private void requireWrites(NodeId source, NodeId target) {
         requireWrites(target, of(target).refusals());
         if (of(source).keys() > 0) {
@@ -236,7 +231,7 @@ public final class ServerCapabilities {
         });
     }
 
-    /** All that send or take keys. */
+    /** The addresses of all servers that send or receive keys. */
     private static Set<NodeAddress> peers(
             Set<Route> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
         Set<NodeAddress> peers = new LinkedHashSet<>();
@@ -257,13 +252,13 @@ public final class ServerCapabilities {
                 .toList();
     }
 
-    /** Whether nearly every slot has no more keys than are relayed. */
+    /** Whether the node has so few keys per slot that nearly every slot can be relayed. */
     private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures said) {
         return node.filter(source -> said.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
                 .isPresent();
     }
 
-    /** Keys, or a copy of all data, go from the one to the other. */
+    /** The source and target of a key migration or a full sync. */
     private record Route(NodeId source, NodeId target) {}
 
     private static Map<NodeId, ServerFeatures> ask(
@@ -300,7 +295,7 @@ public final class ServerCapabilities {
         }
     }
 
-    /** A replica ends as soon as it gets a key of a database that it does not have. */
+    /** Refuses a replica with fewer databases than its master. It would exit on the first key of a database that it lacks. */
     private void requireDatabases(Route way) {
         ServerFeatures master = of(way.source());
         ServerFeatures replica = of(way.target());
@@ -324,9 +319,8 @@ public final class ServerCapabilities {
     }
 
     /**
-     * How slots are moved between two nodes. Where slots are open, servers refuse to move any by themselves; those are brought to their end by
-     * the commands that opened them. Nor do servers move them where the target could have to evict its own keys for those of the source, or would
-     * lose function libraries, or where they have failed before.
+     * Chooses how to move slots between two nodes. SETSLOT and MIGRATE replace atomic migration if an end has open slots, because servers refuse it then.
+     * They also replace it if the target could evict its own keys or lose function libraries, or if it has failed for these slots before.
      */
     public MoveDriver driver(SlotMove move) {
         return withOpenSlots.contains(move.source())
@@ -348,7 +342,7 @@ public final class ServerCapabilities {
                 && target.version().filter(KnownDefect.TARGET_EMPTIED::affects).isPresent();
     }
 
-    /** Whether the node was at its limit already, as a cache usually is. */
+    /** Whether the node was already near its {@code maxmemory}, as a cache usually is. */
     public boolean isNearlyFull(NodeId node) {
         ServerFeatures server = of(node);
         return server.roomBytes() < Long.MAX_VALUE
@@ -371,7 +365,7 @@ public final class ServerCapabilities {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Function libraries of the target in whose place the servers would put those of the source. */
+    /** Function libraries of the target that atomic migration would overwrite with those of the source. */
     public List<String> replacedFunctions(SlotMove move) {
         ServerFeatures target = of(move.target());
         Map<String, String> ofSource = of(move.source()).functions();
@@ -385,7 +379,7 @@ public final class ServerCapabilities {
     }
 
     /**
-     * Keys that come would cost a target others that it has, or fill it.
+     * Refuses if the arriving keys would fill the target or make it evict keys.
      *
      * @throws IllegalStateException if it has no room for so many bytes
      */
@@ -404,7 +398,7 @@ public final class ServerCapabilities {
         return of(node).migrations();
     }
 
-    /** Whether slots with few keys are best handed over by way of this process. */
+    /** Whether slots with few keys should be relayed through this process instead of sent by MIGRATE. */
     public boolean canRelay(SlotMove move) {
         return !driver(move).isAtomic() && relayed.contains(new Route(move.source(), move.target()));
     }
@@ -429,17 +423,17 @@ public final class ServerCapabilities {
         return of(node).usedBytes() >= BigKeys.MIN_BYTES;
     }
 
-    /** Whether the node may hold keys for which the usual batches and timeouts are not made. */
+    /** Whether the node may hold keys too big for the usual batch sizes and timeouts. */
     public boolean mayHoldBigKeys(NodeId node) {
         return of(node).usedBytes() >= LARGE_BYTES;
     }
 
-    /** How long the node may keep silent before the others take it for dead, in milliseconds; very long if it does not tell. */
+    /** The node's {@code cluster-node-timeout} in milliseconds; {@link Long#MAX_VALUE} if it does not report it. */
     public long nodeTimeoutMillis(NodeId node) {
         return of(node).nodeTimeoutMillis();
     }
 
-    /** Whether the node may hold a key for which MIGRATE takes longer than that. */
+    /** Whether the node may hold a key whose MIGRATE takes longer than the node timeout. */
     public boolean mayStall(NodeId node) {
         return of(node).mayHoldKeyThatStalls();
     }
@@ -449,7 +443,7 @@ public final class ServerCapabilities {
         return new NodeRoutes(now, plan.nodes(), secrets, ports);
     }
 
-    /** How many databases the server has that has most of them, at least 1. */
+    /** The largest number of databases of any server, at least 1. */
     public int databases() {
         return said.values().stream().mapToInt(ServerFeatures::databases).max().orElse(1);
     }
@@ -462,7 +456,7 @@ public final class ServerCapabilities {
         return anyMovesByItself() ? SLOTS_PER_TASK : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
     }
 
-    /** How many slots of a move are open at once: those that are relayed are so for milliseconds. A person may wish for fewer than usual. */
+    /** How many slots of a move are open at once. Relayed slots are open only for milliseconds, so more are allowed. A limit below the default is kept. */
     public int openSlots(SlotMove move, int wanted) {
         int most = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
         return wanted >= RunnerOptions.DEFAULT.openSlots() ? most : wanted;
@@ -478,7 +472,7 @@ public final class ServerCapabilities {
                                         .isPresent());
     }
 
-    /** How many moves run beside each other: a server with CLUSTER MIGRATION takes part in one only. */
+    /** How many moves run in parallel. A server with CLUSTER MIGRATION takes part in only one at a time. */
     public MoveConcurrency concurrency() {
         boolean allPush =
                 said.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));

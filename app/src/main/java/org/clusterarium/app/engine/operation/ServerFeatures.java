@@ -21,18 +21,18 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.preview.MoveRates;
 
 /**
- * What one server says of itself.
+ * The features, memory and settings that one server reports.
  *
- * @param migrations sub-commands of CLUSTER by which it moves slots itself, without those that a known defect forbids
- * @param functions the code of its function libraries by their names; none if it does not tell
- * @param databases how many it has; in cluster mode one, but for {@code cluster-databases} of Valkey 9; as many as are in use if it does not tell
- * @param filled how many of them are in use, empty ones between them included
- * @param tells whether it says how many it has
- * @param usedBytes of memory; 0 if it does not tell
- * @param roomBytes memory that it can take until its {@code maxmemory}; {@link Long#MAX_VALUE} without one
- * @param evicts whether it deletes keys then, as its {@code maxmemory-policy} says; otherwise it refuses writes
- * @param keys of all databases
- * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if it does not tell
+ * @param migrations CLUSTER subcommands for atomic slot migration, without those that a known defect rules out
+ * @param functions the code of its function libraries by name; empty if not reported
+ * @param databases number of databases; 1 in cluster mode, except with {@code cluster-databases} of Valkey 9; the number in use if not reported
+ * @param filled highest database number in use, plus 1
+ * @param tells whether it reports its number of databases
+ * @param usedBytes memory in use; 0 if not reported
+ * @param roomBytes memory left below {@code maxmemory}; {@link Long#MAX_VALUE} without a limit
+ * @param evicts whether its {@code maxmemory-policy} evicts keys at the limit; otherwise it refuses writes
+ * @param keys key count of all databases
+ * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if not reported
  * @param refusals why it refuses writes, if it does
  */
 public record ServerFeatures(
@@ -48,14 +48,14 @@ public record ServerFeatures(
         long keys,
         long nodeTimeoutMillis,
         Set<WriteObstacle> refusals) {
-    /** Answered with what {@link #libraries} reads. */
+    /** Lists the function libraries; {@link #libraries} parses the reply. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
-    /** The features assumed of a server that may not tell, or was not asked. */
+    /** The features assumed for a server that refuses the queries or was not asked. */
     static final ServerFeatures SILENT = new ServerFeatures(
             KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 
-    /** A server that moves slots by itself sends large values as these commands. A target that has renamed one of them drops the keys. */
+    /** Atomic slot migration sends large values as these commands. A target that has renamed one of them drops the keys. */
     private static final List<String> COPY_COMMANDS = List.of(
             "SET", "RPUSH", "SADD", "ZADD", "HMSET", "HPEXPIREAT", "XADD", "XSETID", "XGROUP", "XCLAIM", "PEXPIREAT");
 
@@ -147,13 +147,13 @@ public record ServerFeatures(
         return most > 0 ? Math.max(0, most - info.number("used_memory").orElse(0)) : Long.MAX_VALUE;
     }
 
-    /** Whether it may: it has run scripts, and transactions. */
+    /** Whether the server may run scripts inside transactions: its command statistics show both. */
     private static boolean runsScriptsInTransactions(InfoReply used) {
         return used.text("cmdstat_exec").isPresent()
                 && SCRIPTS.stream().anyMatch(script -> used.text(script).isPresent());
     }
 
-    /** Whether a key could be so big that MIGRATE stops the server for longer than the others wait before they take it for dead. */
+    /** Whether a key could be so big that MIGRATE blocks the server for longer than the node timeout. */
     boolean mayHoldKeyThatStalls() {
         return MoveRates.millisOfKey(usedBytes, false) >= nodeTimeoutMillis;
     }

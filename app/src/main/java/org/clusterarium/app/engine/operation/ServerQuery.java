@@ -19,17 +19,14 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
-/**
- * Questions to a server on whose answers an operation depends. Silence says nothing about a server: it may be busy, or late for a moment. It is
- * therefore asked again, and what it would have said is never assumed.
- */
+/** Sends the queries that an operation depends on. A server that does not reply may only be busy, so the query is retried and its reply is never guessed. */
 public final class ServerQuery {
     /** How a node sees the cluster. */
     public static final NodeCommand VIEW = NodeCommand.of("CLUSTER", "NODES");
 
     private static final int TRIES = 3;
 
-    /** Those that may be over in a moment. */
+    /** Connection failures that may be transient, and are retried. */
     private static final Set<TroubleKind> BRIEF =
             EnumSet.of(TroubleKind.NO_ANSWER, TroubleKind.TIMED_OUT, TroubleKind.LOST);
 
@@ -88,7 +85,7 @@ public final class ServerQuery {
         return views(replies.stream().map(CompletableFuture::join).toList());
     }
 
-    /** What nodes say that were asked for their {@link #VIEW}. */
+    /** Parses replies to {@link #VIEW}; replies without a view are left out. */
     public static List<NodeView> views(List<NodeReply> replies) {
         return replies.stream()
                 .flatMap(reply -> reply.text().stream())

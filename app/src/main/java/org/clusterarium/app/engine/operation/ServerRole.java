@@ -17,12 +17,12 @@ public final class ServerRole {
         return !server.master() && server.masterAddress().hostAndPort().equals(master.hostAndPort());
     }
 
-    /** To be sent in this order; the reply to the first tells whether it worked. */
+    /** The commands that make a server a replica of this master. Send them in order; the first reply shows whether it worked. */
     public static List<NodeCommand> follow(NodeAddress master) {
         return List.of(NodeCommand.of("REPLICAOF", master.host(), Integer.toString(master.port())), REMEMBER);
     }
 
-    /** As {@link #follow}, for being a master. */
+    /** As {@link #follow}, but promotes the server to master. */
     public static List<NodeCommand> becomeMaster() {
         return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), REMEMBER);
     }

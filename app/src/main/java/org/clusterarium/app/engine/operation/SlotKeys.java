@@ -20,10 +20,10 @@ import org.clusterarium.model.topology.SlotSet;
  * @param databases how many the nodes have
  */
 public record SlotKeys(ClusterGateway gateway, int databases) {
-    /** Questions in one piece, fewer than the gateway holds. */
+    /** Commands per pipelined batch; below the capacity of the gateway's queue. */
     static final int PIPELINE = 500;
 
-    /** Keys of each slot that has any; slots of which the node does not tell are left out. Never fails. */
+    /** The key count of each non-empty slot, over all databases. Slots that the node does not report are left out. Never fails. */
     public CompletionStage<Map<Integer, Long>> at(NodeAddress node, SlotSet slots) {
         CompletionStage<Map<Integer, Long>> all = CompletableFuture.completedStage(new TreeMap<>());
         for (int database = 0; database < databases; database++) {
@@ -36,7 +36,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
         return all;
     }
 
-    /** A key that the node holds of a slot; empty if it tells of none. Never fails. */
+    /** Any key that the node holds in a slot; empty if it reports none. Never fails. */
     public CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
         List<CompletableFuture<List<NodeReply>>> asked = IntStream.range(0, databases)
                 .mapToObj(database -> gateway.sendAll(node, database, List.of(new SlotPlace(slot, database).list(1)))
@@ -76,9 +76,9 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
                 });
     }
 
-    /** Where keys are: each database has its own of every slot. */
+    /** A slot within one database. Each database has its own keys for every slot. */
     public record SlotPlace(int slot, int database) {
-        /** All of some slots, slot by slot. */
+        /** Every combination of these slots and databases, ordered by slot. */
         public static List<SlotPlace> in(SlotSet slots, int databases) {
             return slots.stream()
                     .boxed()
@@ -86,7 +86,7 @@ public record SlotKeys(ClusterGateway gateway, int databases) {
                     .toList();
         }
 
-        /** Lists its keys, to be sent in the database. */
+        /** The CLUSTER GETKEYSINSLOT command for this slot. Send it in this database. */
         public NodeCommand list(int maxKeys) {
             return NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(maxKeys));
         }

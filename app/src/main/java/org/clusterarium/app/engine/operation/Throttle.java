@@ -3,23 +3,23 @@ package org.clusterarium.app.engine.operation;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.operation.OperationPace;
 
-/** Keeps all moves of an operation together at a pace: after keys were sent, the sender waits until their time has passed. Not for several threads. */
+/** Limits the combined key rate of all moves of an operation. After each batch, the sender waits in proportion to its size. Not thread-safe. */
 public final class Throttle {
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
-    /** A batch takes so much of a second at most, so that a slow pace is an even one. */
+    /** Minimum number of batches per second, so that a slow pace is also an even one. */
     private static final int BATCHES_PER_SECOND = 20;
-    /** Seconds that keys may wait too long, on a busy machine, and still be made up for. */
+    /** Maximum delay, in seconds, that is made up for afterwards, as on a busy machine. */
     private static final double MAX_LATE = 0.5;
 
     private OperationPace pace = OperationPace.FULL;
-    /** Keys sent whose time has not passed yet, as of {@link #knownNanos}; below 0 those that should have left by now. */
+    /** Keys sent ahead of schedule as of {@link #knownNanos}; negative if behind schedule. */
     private double ahead;
 
     private boolean isAwaited;
 
     private long knownNanos;
 
-    /** Holds from now on, also for what was sent before. */
+    /** Changes the pace. It also applies to the remaining wait for keys already sent. */
     public void pace(OperationPace newPace, long nowNanos) {
         catchUp(nowNanos);
         pace = newPace;
@@ -43,7 +43,7 @@ public final class Throttle {
         ahead += keys;
     }
 
-    /** Most keys of one batch, at least 1. */
+    /** Maximum number of keys in one batch, at least 1. */
     public int maxKeys() {
         return pace.isLimited()
                 ? (int) Math.clamp(pace.keysPerSecond() / BATCHES_PER_SECOND, 1, Integer.MAX_VALUE)

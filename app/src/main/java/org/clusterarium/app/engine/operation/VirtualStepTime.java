@@ -19,7 +19,7 @@ public final class VirtualStepTime implements StepTime {
             new PriorityQueue<>(Comparator.comparingLong(Alarm::atMicros).thenComparingLong(Alarm::number));
     private long number;
 
-    /** Something to do later; of those at the same moment the first goes first. */
+    /** A scheduled task. Alarms due at the same time run in the order they were set. */
     private record Alarm(long atMicros, long number, Runnable task) {}
 
     public VirtualStepTime(VirtualLab lab) {
@@ -54,7 +54,7 @@ public final class VirtualStepTime implements StepTime {
             Alarm first = alarms.peek();
             long until = first == null ? deadline : Math.min(deadline, first.atMicros());
             lab.runTowards(unused -> !inbox.isEmpty(), Math.max(0, until - lab.nowMicros()));
-            // all that happens at this moment is over before anything comes from outside, as when it is repeated
+            // finish all events of this instant before any outside input, as a replay does
             lab.runFor(0);
             while (first != null && first.atMicros() <= lab.nowMicros()) {
                 alarms.remove().task().run();

@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param passwordFile first line is the password
  * @param ask whether to ask for the password at the terminal
  * @param other server outside the deployment that the command also uses
- * @param sentinels login of Sentinels that have one of their own: first line of the file
+ * @param sentinels separate login for Sentinels; the password is the first line of its file
  */
 public record ConnectionRequest(
         Optional<String> saved,
@@ -77,7 +77,7 @@ public record ConnectionRequest(
     /**
      * A server outside the deployment, with a login of its own.
      *
-     * @param address empty if only a plan tells
+     * @param address empty if only the plan names the server
      * @param user of its ACL, empty for none
      * @param passwordFile first line is its password
      * @param ask whether to ask for the password at the terminal

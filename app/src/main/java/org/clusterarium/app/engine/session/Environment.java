@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a command gets from its process, and what follows from that: folders, saved connections, passwords and the audit log.
+ * The process environment of a command, and what derives from it: folders, saved connections, passwords and the audit log.
  *
- * @param variables of the environment
- * @param in what the user types
- * @param border of the only lab whose servers may be reached; empty for all servers
+ * @param variables the environment variables
+ * @param in standard input
+ * @param border restricts connections to the servers of one lab; empty to allow all servers
  */
 public record Environment(
         Properties properties, Map<String, String> variables, InputStream in, Optional<LabBorder> border) {
@@ -89,7 +89,7 @@ public record Environment(
                 saved.listing());
     }
 
-    /** What dies together with the server at this address. The hosts of a lab may share an IP address. */
+    /** The host of a server, as the unit that fails together. The hosts of a lab may share an IP address. */
     public String hostOf(NodeAddress server) {
         return border.map(lab -> lab.hostOf(server)).orElse(server.host());
     }
@@ -101,7 +101,7 @@ public record Environment(
                         problem -> LoggerFactory.getLogger(Environment.class).warn("{}", problem));
     }
 
-    /** A connection that is only named has its own label, as in the window; addresses have those of all connections that lead there. */
+    /** The PROD guard. A connection given by name uses its own label, as in the window; one given by addresses gets the labels of all saved connections to them. */
     ProductionGuard guard(ConnectionRequest request, ConnectionSettings settings, String confirmation) {
         return new ProductionGuard(settings, request.seeds().isEmpty() ? List.of() : saved(), confirmation);
     }
@@ -151,7 +151,7 @@ public record Environment(
                 .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS)));
     }
 
-    /** Those in the environment. */
+    /** The passwords from the environment variables. */
     public Secrets secrets() {
         return new Secrets(
                 variable(PASSWORD_VARIABLE), variable(SSH_PASSWORD_VARIABLE), variable(SENTINEL_PASSWORD_VARIABLE));
@@ -194,7 +194,7 @@ public record Environment(
                 () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Keychain.Purpose.SSH)));
     }
 
-    /** It need not exist. */
+    /** The path of {@code settings.json}; the file need not exist. */
     public Path settingsFile() {
         String folder = properties.getProperty("clusterarium.config.dir", variables.getOrDefault(CONFIG_VARIABLE, ""));
         return (folder.isBlank() ? UserFolders.of(properties, variables).config() : Path.of(folder))
@@ -231,7 +231,7 @@ public record Environment(
         return ownFolder("backups");
     }
 
-    /** Where migrations keep their records and the data on their way; it need not exist. */
+    /** The folder for the records and in-transit data of migrations; it need not exist. */
     public Path migrations() {
         return ownFolder("migrations");
     }
@@ -263,12 +263,12 @@ public record Environment(
         return new Environment(properties, changed, in, border);
     }
 
-    /** Which servers outside clusters belong together. */
+    /** The stored record of which servers outside clusters belong together. */
     public KnownServers knownServers() {
         return KnownServers.in(stateFolder());
     }
 
-    /** Where it is kept what happened to the servers of each connection. */
+    /** The folder with the server event history of each connection. */
     public Path events() {
         return ownFolder("events");
     }

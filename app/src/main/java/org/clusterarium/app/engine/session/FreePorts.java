@@ -20,8 +20,8 @@ public final class FreePorts {
     /**
      * Starts a lab and watches it.
      *
-     * @param elsewhere told the first port when it is not the one asked for
-     * @throws LabStartException if it starts nowhere; the reason is that of the ports asked for
+     * @param elsewhere receives the first port if it is not the requested one
+     * @throws LabStartException if it cannot start on any ports; carries the error for the requested ports
      */
     public static LabSession start(String name, LabOptions wanted, IntConsumer elsewhere) throws LabStartException {
         LabSession session =
@@ -34,7 +34,7 @@ public final class FreePorts {
         return session;
     }
 
-    /** @throws LabStartException if it starts nowhere; the reason is that of the ports asked for */
+    /** @throws LabStartException if it cannot start on any ports; carries the error for the requested ports */
     public static <L> L start(LabOptions wanted, Starter<L> starter) throws LabStartException {
         try {
             return starter.start(wanted);

@@ -12,8 +12,8 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Keeps commands that strangers wrote within one lab. {@link #tunnel()} refuses each connection to another server, and the nodes of the lab refuse theirs. What is
- * required here only says so earlier and in words.
+ * Confines untrusted commands to one lab. {@link #tunnel()} refuses connections to other servers, and so do the lab's nodes.
+ * The {@code require} methods only fail earlier, with a clear message.
  */
 public final class LabBorder {
     private final Lab lab;
@@ -26,7 +26,7 @@ public final class LabBorder {
         lab.closeBorder();
     }
 
-    /** The only way for such commands. */
+    /** The tunnel that such commands must use. It reaches only the lab's servers. */
     public Tunnel tunnel() {
         return new LabTunnel(lab);
     }

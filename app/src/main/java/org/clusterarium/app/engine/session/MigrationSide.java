@@ -13,7 +13,7 @@ import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** One side of a migration, for the command and for the window. It stays connected until it is closed. */
+/** The connection to the source or target of a migration, for the command line and the window. It stays connected until it is closed. */
 public final class MigrationSide implements AutoCloseable {
     private final ServerGateway gateway;
     private final Side side;

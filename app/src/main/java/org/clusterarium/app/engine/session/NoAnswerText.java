@@ -51,7 +51,7 @@ record NoAnswerText(
         return String.join(System.lineSeparator(), lines);
     }
 
-    /** Explains why a server answers, but does not tell this user what it is. */
+    /** Explains why a server that is reachable does not return its cluster view to this user. */
     private String refusal(NodeAddress seed) {
         NodeReply told = gateway.forPolling().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
         if (!(told instanceof NodeReply.Error refused)) {

@@ -7,17 +7,17 @@ import java.util.Optional;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
-/** Finds nodes that got a password without encryption although they are in another network than those that a person named. */
+/** Finds nodes that were sent a password unencrypted although they are in another network than the nodes that the user named. */
 final class OpenPassword {
     private static final int IPV4_BYTES = 4;
-    /** As sites usually divide: 10.1.0.0/16, and /48 of IPv6. */
+    /** Bytes of the network prefix, as sites usually divide them: /16 for IPv4, /48 for IPv6. */
     private static final int IPV4_NETWORK = 2;
 
     private static final int IPV6_NETWORK = 6;
 
     private OpenPassword() {}
 
-    /** A node outside the networks of all that were named; empty also where host names hide it. */
+    /** A reached node outside the networks of all named nodes. Empty if there is none, or if host names hide the networks. */
     static Optional<NodeAddress> elsewhere(Collection<NodeAddress> named, Collection<NodeAddress> reached) {
         boolean isKnown = named.stream().allMatch(node -> IpText.isAddress(node.host()));
         return reached.stream()

@@ -9,7 +9,7 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Reasons name nodes by their ids, because journals outlive addresses; on the screen they have the addresses that people know. */
+/** Replaces node ids in a text with addresses, for display. Reasons store ids, because journals outlive addresses. */
 public final class PlainNames {
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{40}\\b");
 

@@ -10,23 +10,23 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Asks for the typed name of production before it is changed, also where it is reached by an address and not by its saved name.
+ * Requires the user to type the name of a PROD connection before its servers are changed, even if they are reached by address.
  *
  * @param target how the servers are reached, with the label of the saved connection that was named
- * @param others saved connections whose labels hold as well if they lead to the same servers
- * @param confirmation typed name, empty for none
+ * @param others saved connections whose labels also apply if they lead to the same servers
+ * @param confirmation the typed name; empty for none
  */
 public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings> others, String confirmation) {
-    /** Before any question: the person should not type a password first. */
+    /** Checks the seed addresses. Called before connecting, so that the user is not asked for a password first. */
     public void requireForSeeds() {
         require(target.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.toSet()));
     }
 
     /**
-     * Several connections may lead to the same production: the name of any will do.
+     * Refuses unless the name of a PROD connection to these servers was typed. If several lead there, any of their names is enough.
      *
-     * @param places of the servers, as {@code host:port}
-     * @throws IllegalStateException if a name is needed and not typed
+     * @param places the servers, as {@code host:port}
+     * @throws IllegalStateException if a name is needed and was not typed
      */
     public void require(Set<String> places) {
         List<String> names = Stream.concat(Stream.of(target), others.stream().filter(other -> leadsTo(other, places)))
@@ -54,7 +54,7 @@ public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings
                 .orElse(target);
     }
 
-    /** Behind another SSH server a loopback address is another machine. */
+    /** Whether a saved connection has one of these servers. Behind another SSH server, a loopback address is another machine. */
     private boolean leadsTo(ConnectionSettings other, Set<String> places) {
         boolean sameMachine = other.ssh().host().equals(target.ssh().host());
         return Stream.concat(other.seeds().stream(), other.lastKnown().stream())

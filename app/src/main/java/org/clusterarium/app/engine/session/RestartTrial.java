@@ -45,12 +45,12 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 
 /**
- * A rolling restart in virtual time: a plan for maintenance, carried out by the runner that works on real servers. Instead of a person it
- * shuts each node down that is handed over, and starts it again.
+ * Simulates a rolling restart: a maintenance plan, run in virtual time by the runner that also works on real servers.
+ * In place of the user, it shuts down each node that is handed over and starts it again.
  */
 public final class RestartTrial implements OperationListener {
     private static final long SECOND = 1_000_000;
-    /** How long a node is away during a restart, in microseconds. */
+    /** How long a node is down during a restart, in microseconds. */
     private static final long AWAY = 2 * SECOND;
 
     private static final long VERIFICATION = 2 * SECOND;
@@ -71,8 +71,10 @@ public final class RestartTrial implements OperationListener {
     }
 
     /**
-     * @param staged a plan for maintenance that was made for the nodes of the scenario; empty for all of them, one after the other
-     * @throws IllegalArgumentException if there is no such plan, as without replicas
+     * Simulates the restart, and returns its downtime and lost writes.
+     *
+     * @param staged a maintenance plan for the nodes of the scenario; empty to restart all of them, one after the other
+     * @throws IllegalArgumentException if no such plan is possible, as without replicas
      */
     public static ForecastRun play(Scenario scenario, Optional<Plan> staged) {
         return new RestartTrial(scenario, staged).play();
@@ -127,7 +129,7 @@ public final class RestartTrial implements OperationListener {
         }
     }
 
-    /** Simulated Sentinels are not restarted, and clients do not notice it. */
+    /** Removes the Sentinel restarts from a plan. They are not simulated, and clients would not notice them. */
     private static Plan withoutSentinels(Plan plan) {
         List<PlanStep> steps = plan.steps().stream()
                 .filter(step -> !(step instanceof SentinelStep.Restart))

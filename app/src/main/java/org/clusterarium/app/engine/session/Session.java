@@ -67,15 +67,15 @@ public record Session(
     /** Nodes need a moment to learn of a change. Only a problem that lasts longer counts. */
     public static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Between two surveys that wait for this. */
+    /** The pause between two surveys while waiting for the nodes to settle. */
     public static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** What each node says of its deployment, that of the most knowledgeable one first; if none answers, what Sentinels say. */
+    /** Each node's view of the deployment, the most complete one first. If no node answers, the Sentinels' views. */
     public List<NodeView> views() {
         return answers.isEmpty() ? SentinelViews.of(watching.known()) : MemberViews.of(answers);
     }
 
-    /** What the Sentinels say that watch the masters. */
+    /** The reports of the Sentinels that monitor the masters. */
     public SentinelReports sentinels() {
         return watching.watching(answers);
     }
@@ -100,12 +100,12 @@ public record Session(
                 .toList());
     }
 
-    /** Asks another server, and those that it knows. */
+    /** Surveys another server, and the nodes that it knows. */
     public Session at(NodeAddress server) {
         return of(List.of(server));
     }
 
-    /** Also finds nodes that no longer answer. */
+    /** Surveys these nodes, and records errors for those that no longer answer. */
     private Session of(List<NodeAddress> nodes) {
         List<NodeObservation> told = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
         MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
@@ -123,7 +123,7 @@ public record Session(
         return MemberViews.ofOthers(answers);
     }
 
-    /** @throws RefusedException naming a node of each if the seeds lead to several clusters: one of them would be left out without a word */
+    /** @throws RefusedException if the seeds lead to several clusters, naming a node of each; one cluster would otherwise be silently ignored */
     public void requireOneCluster() {
         List<NodeObservation> others = strangers();
         if (!others.isEmpty()) {
@@ -232,7 +232,7 @@ public record Session(
                 .flatMap(this::known);
     }
 
-    /** Servers outside a cluster have no ids of their own, but every process has one. */
+    /** The node id of an observed server. Outside a cluster servers have no id, so they are matched by run id. */
     private Optional<NodeId> known(NodeObservation there) {
         return there.shape().has(Capability.BUS)
                 ? there.id()
@@ -272,18 +272,18 @@ public record Session(
             return survey;
         }
 
-        /** What is known without further questions. */
+        /** The latest reports, without asking again. */
         SentinelReports known() {
             return reports;
         }
 
-        /** Takes the seeds for Sentinels; nothing if none of them is one. */
+        /** Queries the seeds as Sentinels; empty if none of them is one. */
         public SentinelReports ofSeeds() {
             reports = survey().of(seeds, reports);
             return reports;
         }
 
-        /** Those that watch the servers that answered; nodes of a cluster need none. */
+        /** Finds the Sentinels that monitor these servers, on the first call only. Skipped for cluster nodes. */
         SentinelReports watching(List<NodeObservation> servers) {
             boolean canBe = servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
             if (!isDone && canBe) {
@@ -300,7 +300,7 @@ public record Session(
             return reports;
         }
 
-        /** Asks them once more. */
+        /** Queries the known Sentinels again. */
         SentinelReports again() {
             reports = survey().of(List.of(), reports);
             return reports;

@@ -114,7 +114,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         }
     }
 
-    /** The seeds, and addresses to which the nodes send clients: a question shows whether a server is there. */
+    /** The addresses that should answer: the seeds, and those to which the nodes redirect clients. A PING to the latter shows whether a server is there. */
     private static List<NodeAddress> expected(
             ServerGateway gateway, List<NodeAddress> seeds, List<NodeAddress> announced) {
         announced.forEach(address -> gateway.forPolling().ask(address, NodeCommand.of("PING")));
@@ -125,7 +125,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
      * Begins to watch servers outside this program, in mode OBSERVE; returns at once, whether they answer or not.
      *
      * @param tunnel belongs to the session from now on
-     * @param audit writes down what changes something
+     * @param audit logs the commands that change something
      */
     public static RemoteSession watch(
             ConnectionSettings settings, SecretSupplier secrets, Tunnel tunnel, AuditLog audit) {

@@ -30,12 +30,12 @@ public record SettledCheck(
     /** Sentinels need this long to find each other after a failover or a start. */
     private static final long SENTINELS_SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Waits for what passes by itself between servers, such as a handshake. */
+    /** Checks the servers, and waits for transient problems such as a handshake to clear. */
     public static SettledCheck ofServers(Session session) {
         return settled(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
     }
 
-    /** Waits while anything is wrong. No server needs to answer. */
+    /** Checks the Sentinels, and waits for a few seconds while anything is wrong. No server needs to answer. */
     public static SettledCheck ofSentinels(Session session) {
         return settled(
                 session,

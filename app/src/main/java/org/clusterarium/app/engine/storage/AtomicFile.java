@@ -8,13 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 
-/** Writes a file as a whole or not at all: into a neighbour first, flushed to the disk, then renamed. */
+/** Writes a file atomically: to a temporary file in the same folder, which is flushed to disk and then renamed. */
 public final class AtomicFile {
     private AtomicFile() {}
 
     /**
-     * Replaces or creates a file; makes its folder if necessary. Where a link leads, and devices and pipes such as {@code /dev/stdout}, are written to
-     * and stay what they are.
+     * Replaces or creates a file; makes its folder if necessary. Symbolic links are followed. Devices and pipes such as {@code /dev/stdout} are written directly.
      *
      * @throws IOException if it cannot be written; what was there before is then untouched
      */
@@ -22,7 +21,7 @@ public final class AtomicFile {
         write(named, content, true);
     }
 
-    /** Replaces or creates a file that is made for others, such as a web page. Who may read it is decided as for every new file of the user. */
+    /** Replaces or creates a file that is meant for others, such as a web page. Its permissions follow the user's umask. */
     public static void publish(Path named, byte[] content) throws IOException {
         write(named, content, false);
     }

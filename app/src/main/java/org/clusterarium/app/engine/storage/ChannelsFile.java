@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.model.health.Notifications;
 
-/** Where the window sends notifications. The file is apart from the settings, which users share in bug reports: a webhook often contains a token. */
+/** The file with the window's notification channels. It is separate from the settings, which users share in bug reports: a webhook often contains a token. */
 public final class ChannelsFile {
 
     private final Path file;
@@ -18,7 +18,7 @@ public final class ChannelsFile {
     }
 
     /**
-     * The usual ones if there is no file.
+     * Reads the channels; the defaults if there is no file.
      *
      * @throws IOException if the file cannot be read
      */
@@ -37,7 +37,7 @@ public final class ChannelsFile {
         }
     }
 
-    /** Only this user can read the file. */
+    /** Writes the channels to a file that only this user can read. */
     public void save(Notifications.Channels channels) throws IOException {
         AtomicFile.write(file, Json.indented(channels));
     }

@@ -21,13 +21,13 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happened to the nodes of a connection, in a file that outlasts it; readable by this user only. A file that cannot be written is told
- * once, and ignored from then on. For one thread at a time.
+ * Stores the node events of a connection in a file that outlasts it, readable by this user only.
+ * A failure to read or write is logged once, and nothing is written afterwards. Not thread-safe.
  */
 public final class EventLog {
-    /** So many lines are kept when the next connection begins. */
+    /** Number of events that are kept when the file is trimmed at the next connect. */
     private static final int MAX_LINES = 5_000;
-    /** What servers tell can come that much later. */
+    /** Maximum delay with which servers report an event. */
     private static final long LATE_MICROS = 5_000_000;
 
     private final Path file;
@@ -43,7 +43,7 @@ public final class EventLog {
         file = file(folder, connection);
     }
 
-    /** Earlier versions named the file after the connection alone. */
+    /** The event file of a connection. Uses the file of earlier versions, without a {@link CaseTag}, if it exists. */
     private static Path file(Path folder, String connection) {
         String name = URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A") + ".events";
         Path earlier = folder.resolve(name);
@@ -63,7 +63,7 @@ public final class EventLog {
     }
 
     /**
-     * What happened while the application was connected before.
+     * Reads the events of earlier sessions.
      *
      * @param nowMicros later events are written by {@link #add}
      */
@@ -91,12 +91,12 @@ public final class EventLog {
         }
     }
 
-    /** Writes down what has happened since the last time, as far as it can be known by now. */
+    /** Writes the events since the last call, except the latest seconds, for which reports may still arrive. */
     public void add(Timeline timeline, DeploymentSnapshot now) {
         addUntil(timeline, now, now.timeMicros() - LATE_MICROS);
     }
 
-    /** Writes down all that has happened since the last time, because nothing more will be known. */
+    /** Writes all remaining events when the session ends. */
     public void finish(Timeline timeline, DeploymentSnapshot last) {
         addUntil(timeline, last, last.timeMicros() + LATE_MICROS);
     }

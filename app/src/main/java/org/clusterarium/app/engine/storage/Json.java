@@ -44,7 +44,7 @@ public final class Json {
 
     private Json() {}
 
-    /** In one line. */
+    /** The value as JSON on one line. */
     public static String write(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
@@ -53,7 +53,7 @@ public final class Json {
         }
     }
 
-    /** In several lines, for files that users may edit. */
+    /** The value as indented JSON, for files that users may edit. */
     public static byte[] indented(Object value) throws IOException {
         return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
     }

@@ -21,7 +21,7 @@ public final class Keychain {
     private final Optional<Keyring> keyring;
     private final OperatingSystem system;
 
-    /** What a secret opens. */
+    /** What a secret is used for. */
     public enum Purpose {
         SERVERS,
         SSH,
@@ -33,7 +33,7 @@ public final class Keychain {
         this.system = system;
     }
 
-    /** Never fails: a system without a keychain has none. */
+    /** Opens the system's keychain. Never fails: if there is none, the result stores nothing. */
     public static Keychain open() {
         OperatingSystem system = OperatingSystem.of(System.getProperties());
         try {
@@ -67,7 +67,7 @@ public final class Keychain {
         }
     }
 
-    /** Returns whether it was kept. */
+    /** Stores a secret, and returns whether that succeeded. */
     public boolean write(String connection, Purpose purpose, char[] secret) {
         try {
             if (keyring.isEmpty()) {
@@ -98,7 +98,7 @@ public final class Keychain {
         }
     }
 
-    /** New secrets go to the first account. Windows ignores the case of names; the second account there is that of earlier versions. */
+    /** The account names of a secret; new secrets go to the first. Windows ignores case, so there it has a tag, and the second is the name of earlier versions. */
     private List<String> accounts(String connection, Purpose purpose) {
         String account = purpose.name().toLowerCase(Locale.ROOT) + ":" + connection;
         return system == OperatingSystem.WINDOWS

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which servers outside clusters belonged together when they were seen last. A master forgets a replica together with its link, so that a later look would
- * not miss it. The file has a line for each group: {@code host:port} and the time of each server. Addresses are no secrets, and nothing else is kept.
+ * Remembers which servers outside clusters were last seen together. A master forgets a replica when its link closes, so a later survey would not notice the loss.
+ * The file has one line per group, with {@code host:port} and the last-seen time of each server. It holds no secrets.
  */
 public final class KnownServers {
-    /** A server that was shut down on purpose is not missed for longer. */
+    /** How long a server is remembered. One that was shut down on purpose is reported as missing for at most this long. */
     private static final Duration KEPT = Duration.ofDays(1);
 
-    /** After a longer time without a look, another server may have the address. */
+    /** How long an address is trusted after the server was last seen. Later, another server may have it. */
     private static final Duration VOUCHED = Duration.ofMinutes(10);
 
     private static final Pattern SERVER = Pattern.compile("(\\S+)@([0-9]{1,12})");
@@ -45,7 +45,7 @@ public final class KnownServers {
         return new KnownServers(stateFolder.resolve("servers.txt"), Clock.systemUTC());
     }
 
-    /** Servers that were seen together with one of these within a day, without these. */
+    /** The other servers that were seen together with one of these within a day. */
     public List<String> companions(Collection<String> seen) {
         return read().stream()
                 .filter(group -> group.keySet().stream().anyMatch(seen::contains))
@@ -55,7 +55,7 @@ public final class KnownServers {
                 .toList();
     }
 
-    /** Whether the server was there at the last look at its group, and that was minutes ago: only then it is likely to have its address still. */
+    /** Whether the server was present at the last survey of its group, at most ten minutes ago. Only then is it likely to still have its address. */
     public boolean wasJustSeen(String server) {
         long oldest = clock.instant().minus(VOUCHED).getEpochSecond();
         return read().stream()
@@ -64,11 +64,11 @@ public final class KnownServers {
     }
 
     /**
-     * Servers that have left for good: outside a cluster nothing tells that a silent replica has come back at another address, but then there is a server that was
-     * never seen before. One of the same port counts first. They are forgotten.
+     * Forgets and returns the unreachable servers that were probably replaced: one for each server never seen before, preferring the same port.
+     * Outside a cluster, nothing else shows that a replica has come back at another address.
      *
-     * @param seen all that were found now
-     * @param silent known ones that do not answer
+     * @param seen all servers found now
+     * @param silent known servers that do not answer
      */
     public List<String> replaced(Collection<String> seen, Collection<String> silent) {
         List<String> newcomers = new ArrayList<>(seen);
@@ -87,7 +87,7 @@ public final class KnownServers {
         return server.substring(server.lastIndexOf(':'));
     }
 
-    /** These belong together, and to those with which one of them was seen before. */
+    /** Records these servers as one group, merged with every group that already has one of them. */
     public void note(Collection<String> seen) {
         long now = clock.instant().getEpochSecond();
         Map<String, Long> group = new LinkedHashMap<>();
@@ -99,14 +99,14 @@ public final class KnownServers {
                 others.add(known);
             }
         }
-        // those that are missing count as seen earlier, also within one second
+        // missing servers must have an earlier time, even within the same second
         group.replaceAll((server, time) -> Math.min(time, now - 1));
         seen.forEach(server -> group.put(server, now));
         others.add(group);
         write(others);
     }
 
-    /** The server has left on purpose. */
+    /** Forgets a server that was removed on purpose. */
     public void forget(String server) {
         List<Map<String, Long>> groups = read();
         groups.forEach(group -> group.remove(server));
@@ -134,7 +134,7 @@ public final class KnownServers {
         return groups;
     }
 
-    /** What cannot be written is only not remembered. */
+    /** Writes the groups. A failure is only logged. */
     private void write(List<Map<String, Long>> groups) {
         StringBuilder text = new StringBuilder();
         for (Map<String, Long> group : groups) {

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Files and folders that other users of the machine must not read. Where the file system knows no owners, the folder around them decides. */
 public final class OwnerOnly {
     static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
-    /** The umask of the process takes rights away from it. */
+    /** Permissions of a public file, before the process's umask is applied. */
     static final Set<PosixFilePermission> PUBLIC_FILE = PosixFilePermissions.fromString("rw-rw-rw-");
 
     private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
@@ -45,7 +45,7 @@ public final class OwnerOnly {
         return Files.createDirectories(folder, attributes(folder, FOLDER));
     }
 
-    /** Closes a folder of this application that an earlier version left open to others. One that is missing, or that belongs to another user, stays as it is. */
+    /** Restricts a folder of this application to its owner, if an earlier version left it open. A missing folder, or one of another user, stays as it is. */
     public static Path closed(Path folder) {
         try {
             if (isPosix(folder)
@@ -61,8 +61,8 @@ public final class OwnerOnly {
     }
 
     /**
-     * Opens a file of lines to write behind its end; makes file and folder if necessary. A last line that was cut off, as by a full disk, gets its end
-     * first, so that it spoils no other line.
+     * Opens a text file for appending; creates file and folder if necessary. A last line that was cut off, as by a full disk, is terminated first, so that it does
+     * not corrupt the next line.
      *
      * @throws IOException if it cannot be written
      */
@@ -82,7 +82,7 @@ public final class OwnerOnly {
         return channel;
     }
 
-    /** Writes all of it, or throws; what was written in part {@link #append} ends when the file is opened again. */
+    /** Writes all bytes, or throws. {@link #append} terminates a partly written line when the file is opened again. */
     public static void write(FileChannel channel, byte[] bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         while (buffer.hasRemaining()) {

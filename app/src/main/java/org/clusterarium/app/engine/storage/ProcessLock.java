@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The right to carry an operation out or to write a file, which one part of one process has at a time. It is a lock on a file beside the journal, without content:
- * on Linux and macOS a process loses its lock on a file as soon as it closes any channel to it ({@code fcntl(2)}).
+ * An exclusive lock, across processes and within this one, for running an operation or writing a file. It locks a separate {@code .lock} file:\non Linux and macOS a
+ * process loses its lock on a file as soon as it closes any channel to it ({@code fcntl(2)}).
  */
 public final class ProcessLock implements AutoCloseable {
     private static final String SUFFIX = ".lock";
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
-    /** Far behind the text, which others may then read on every system. */
+    /** Offset of the locked byte: far beyond the holder's text, so that other processes can read that text on every system. */
     private static final long PLACE = 1L << 40;
 
     private static final int MAX_BYTES = 200;
@@ -76,7 +76,7 @@ public final class ProcessLock implements AutoCloseable {
         }
     }
 
-    /** As {@link #take}, and waits while others have it; such a lock is never kept for long. */
+    /** As {@link #take}, but waits up to five seconds while the lock is held. For locks that are only held briefly. */
     public static ProcessLock await(Path file) throws IOException {
         long end = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {
@@ -91,7 +91,7 @@ public final class ProcessLock implements AutoCloseable {
         }
     }
 
-    /** Who has it, as a person would find that process; empty if there is none. */
+    /** Describes the process that holds the lock, so that the user can find it; empty if the lock is free. */
     public static Optional<String> holder(Path journal) throws IOException {
         if (!Files.exists(fileOf(journal))) {
             return Optional.empty();

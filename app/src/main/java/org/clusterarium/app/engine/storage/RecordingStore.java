@@ -13,7 +13,7 @@ import org.clusterarium.model.watch.Deployment;
 
 /** Recordings as files: written as a whole or not at all, read within limits. */
 public final class RecordingStore {
-    /** How the files are named. */
+    /** The file name suffix of recordings. */
     public static final String SUFFIX = ".clusterarium";
 
     private RecordingStore() {}

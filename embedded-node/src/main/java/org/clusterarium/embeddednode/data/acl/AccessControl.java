@@ -18,7 +18,7 @@ import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.CommandTable;
 import org.jspecify.annotations.Nullable;
 
-/** The users of a node, and the judge of every call (acl.c). */
+/** Holds the ACL users of a node, and checks the permissions of every call (acl.c). */
 public final class AccessControl implements AccessService {
     static final String DEFAULT = "default";
 
@@ -47,7 +47,7 @@ public final class AccessControl implements AccessService {
     }
 
     /**
-     * Gives the table, and makes the users of the configuration and of the {@code aclfile} (ACLLoadUsersAtStartup).
+     * Sets the command table, and creates the users of the configuration and of the {@code aclfile} (ACLLoadUsersAtStartup).
      *
      * @throws AclException if a rule is wrong; the message says which, without passwords
      */
@@ -74,7 +74,7 @@ public final class AccessControl implements AccessService {
         }
     }
 
-    /** What is told about a file of users that cannot be read. */
+    /** The error message for an ACL file that cannot be read. */
     public static String unreadable(String path, String problem) {
         return "Error loading ACLs, opening file '" + path + "': " + problem;
     }
@@ -135,7 +135,7 @@ public final class AccessControl implements AccessService {
         return new AclUser(name, index(), allChannelsAtFirst());
     }
 
-    /** What {@code acl-pubsub-default} says. */
+    /** Whether new users may use all channels, according to {@code acl-pubsub-default}. */
     boolean allChannelsAtFirst() {
         return node.config().get(Directives.ACL_PUBSUB_DEFAULT).equals("allchannels");
     }
@@ -262,7 +262,7 @@ public final class AccessControl implements AccessService {
         return denial == null ? null : denial.refusalInScript();
     }
 
-    /** Asks without a note for ACL LOG. */
+    /** Whether the client may run this call. A denial is not recorded for ACL LOG. */
     public boolean mayRun(Client client, Command command, byte[][] args) {
         return !(client.user instanceof AclUser user) || user.denial(command, args) == null;
     }
@@ -307,7 +307,7 @@ public final class AccessControl implements AccessService {
         return lines;
     }
 
-    /** Gives a user, who may be new, the rules of another one; its subscribers that lose a channel are closed (ACLSetUser). */
+    /** Creates or updates a user with the rules of {@code rules}. Closes its subscribers that lose a channel (ACLSetUser). */
     void set(String name, AclUser rules, Client current) {
         AclUser user = users.get(name);
         if (user == null) {
@@ -338,7 +338,7 @@ public final class AccessControl implements AccessService {
                 .anyMatch(name -> !Selector.allowsChannel(channels, name, patterns));
     }
 
-    /** False when there is none of that name. Clients of a user that goes are closed. */
+    /** Deletes a user and closes its clients. Returns false if there is no such user. */
     boolean remove(String name, @Nullable Client current) {
         AclUser gone = users.remove(name);
         if (gone != null) {
@@ -358,7 +358,7 @@ public final class AccessControl implements AccessService {
         }
     }
 
-    /** Replaces all users by those of a file's text; answers the problems, null when there are none. */
+    /** Replaces all users by those in an ACL file's text. Returns the errors, or null if there are none. */
     @Nullable
     String load(String text, @Nullable Client current) {
         Map<String, AclUser> loaded;

@@ -208,7 +208,7 @@ public final class AclCommands {
                                         + denial.reason().shown);
     }
 
-    /** Rules can name it, but its keys are not known, so that there is no answer. Commands of clusters have no keys. */
+    /** Whether ACL DRYRUN cannot judge this command: it is not offered, so its keys are unknown. CLUSTER subcommands have no keys and can be judged. */
     private static boolean isMissing(Command command) {
         return command.isNotOffered && !command.spec().name().startsWith("cluster|");
     }

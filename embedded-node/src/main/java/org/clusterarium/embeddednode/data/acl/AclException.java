@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.data.acl;
 
-/** Users of the configuration that cannot be made: the node does not start. The message has no password in it. */
+/** Thrown if the users in the configuration are invalid; the node does not start. The message contains no password. */
 public final class AclException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class AclFileCommands {
     private final ServerEnvironment node;
     private final AccessControl access;
-    /** Who asked, in the order of the effects. */
+    /** The clients that wait for the driver, in the order of their effects. */
     private final Deque<Client> waiting = new ArrayDeque<>();
 
     public AclFileCommands(ServerEnvironment node, AccessControl access) {
@@ -65,7 +65,7 @@ public final class AclFileCommands {
         }
     }
 
-    /** What is told when the file cannot be read. */
+    /** The error message when the file cannot be read. */
     private String unreadable(String problem) {
         return AccessControl.unreadable(node.config().get(Directives.ACLFILE), problem);
     }

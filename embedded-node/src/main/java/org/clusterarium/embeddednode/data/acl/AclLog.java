@@ -11,7 +11,7 @@ import org.clusterarium.embeddednode.data.command.ClientListing;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** What was denied lately, newest first; what repeats within a minute is counted (addACLLogEntry, acl.c). */
+/** The ACL LOG: recent denials, newest first. Repeats within a minute are counted in one entry (addACLLogEntry, acl.c). */
 final class AclLog {
     private static final long GROUPING_MILLIS = 60_000;
     private static final int COMPARED = 10;

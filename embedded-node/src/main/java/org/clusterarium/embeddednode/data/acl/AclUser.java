@@ -13,7 +13,7 @@ final class AclUser implements User {
     private final String name;
     private final CommandIndex index;
     private final Set<String> passwords = new LinkedHashSet<>();
-    /** The first one is the user's own, which rules outside of parentheses change. */
+    /** The first is the root selector, which rules outside parentheses change. */
     private final List<Selector> selectors = new ArrayList<>();
 
     private boolean enabled;
@@ -28,7 +28,7 @@ final class AclUser implements User {
         selectors.add(new Selector(index, allChannels));
     }
 
-    /** Takes over everything of another user but the name. */
+    /** Copies everything from another user except the name. */
     void become(AclUser other) {
         List<Selector> copies = new ArrayList<>();
         other.selectors.forEach(selector -> copies.add(selector.copy()));
@@ -82,7 +82,7 @@ final class AclUser implements User {
         return needsNoPassword;
     }
 
-    /** Forgets all passwords; from now on none is needed, or no login works. */
+    /** Removes all passwords. With {@code noneNeeded} any password is then accepted; otherwise no login works. */
     void resetPasswords(boolean noneNeeded) {
         passwords.clear();
         needsNoPassword = noneNeeded;
@@ -93,7 +93,7 @@ final class AclUser implements User {
         needsNoPassword = false;
     }
 
-    /** False when it has no such password. */
+    /** Removes a password by its hash. Returns false if the user does not have it. */
     boolean removePassword(String hash) {
         return passwords.remove(hash);
     }
@@ -119,7 +119,7 @@ final class AclUser implements User {
         selectors.subList(1, selectors.size()).clear();
     }
 
-    /** Null when the call is allowed. */
+    /** Why the call is denied; null if it is allowed. */
     @Nullable
     Denial denial(Command command, byte[][] args) {
         Call call = Call.of(command, args);
@@ -153,7 +153,7 @@ final class AclUser implements User {
         return flags;
     }
 
-    /** The rules that make such a user, behind the name (ACLDescribeUser). */
+    /** The user's rules, as ACL LIST shows them after the name (ACLDescribeUser). */
     String described() {
         StringBuilder rules = new StringBuilder(String.join(" ", flags()));
         passwords.forEach(hash -> rules.append(" #").append(hash));

@@ -28,7 +28,7 @@ record Call(Command command, byte[][] args, List<byte[]> keys, int lastChannel) 
         return command.spec().name().equals("psubscribe");
     }
 
-    /** Whether the first argument, behind the name of a sub-command, is that word in any case. */
+    /** Whether the first argument, after any subcommand name, equals this word, ignoring case. */
     boolean beginsWith(String argument) {
         int at = command.spec().name().indexOf('|') < 0 ? 1 : 2;
         return at < args.length && argument.equalsIgnoreCase(Arguments.text(args[at]));

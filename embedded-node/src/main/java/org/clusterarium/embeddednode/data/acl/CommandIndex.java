@@ -16,7 +16,7 @@ final class CommandIndex {
     private final CommandTable table;
     private final List<Command> commands;
     private final Map<Command, Integer> numbers = new IdentityHashMap<>();
-    /** Found when first asked for, because most nodes have no rules that name one. */
+    /** The commands of each category. Built on first use, because most nodes have no rules that name a category. */
     private final Map<String, BitSet> categories = new TreeMap<>();
 
     CommandIndex(CommandTable table) {
@@ -67,7 +67,7 @@ final class CommandIndex {
         return number;
     }
 
-    /** The number behind the last sub-command of a command; the next number for one that has none. */
+    /** The number after the last subcommand of a command; the next number if it has none. */
     int endOf(int number) {
         CommandTable children = commands.get(number).children();
         return number + 1 + (children == null ? 0 : children.size());

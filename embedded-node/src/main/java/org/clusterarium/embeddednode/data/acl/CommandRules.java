@@ -6,8 +6,8 @@ import org.clusterarium.embeddednode.data.command.AclCategories;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds short rules that make a set of commands again: from {@code +@all} or {@code -@all}, first the categories that fit best, then single
- * commands (ACLDescribeSelectorCommandRules, acl.c). redis-server lists single commands in the order of a hash table, here they are sorted.
+ * Describes a set of commands by a short list of ACL rules: from {@code +@all} or {@code -@all}, first the categories that fit best, then single commands
+ * (ACLDescribeSelectorCommandRules, acl.c). redis-server lists single commands in the order of a hash table, here they are sorted.
  */
 final class CommandRules {
     private final CommandSet wanted;

@@ -38,14 +38,14 @@ final class CommandSet {
         all = allow;
     }
 
-    /** A command with its sub-commands. */
+    /** Allows or denies a command with its subcommands. */
     void set(int number, boolean allow) {
         allowed.set(number, index.endOf(number), allow);
         firstArguments.remove(number);
         all &= allow;
     }
 
-    /** All commands of a category. */
+    /** Allows or denies all commands of a category. */
     void setCategory(String category, boolean allow) {
         index.members(category).stream().forEach(number -> set(number, allow));
     }

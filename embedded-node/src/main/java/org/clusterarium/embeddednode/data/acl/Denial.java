@@ -25,7 +25,7 @@ record Denial(Reason reason, int position, byte @Nullable [] object) {
 
     static final Denial OF_COMMAND = new Denial(Reason.COMMAND, 0, null);
 
-    /** The one that is told when two selectors say no (ACLCheckAllUserCommandPerm). */
+    /** Chooses which denial to report when two selectors refuse (ACLCheckAllUserCommandPerm). */
     Denial orRather(Denial other) {
         int order = other.reason.compareTo(reason);
         return order > 0 || (order == 0 && other.position > position) ? other : this;

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.acl;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Rules are bytes; as text they have one character for each byte, so that none is lost. */
+/** Converts between bytes and Latin-1 strings. ACL rules are bytes, and one character per byte loses none of them. */
 final class Latin {
     private Latin() {}
 
@@ -15,7 +15,7 @@ final class Latin {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** From text of a file, which was read as UTF-8. */
+    /** Converts Unicode text, as read from a file, to one character per UTF-8 byte. */
     static String ofUnicode(String text) {
         return text(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -29,7 +29,7 @@ final class Latin {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Blanks and NUL bytes would make names and patterns ambiguous in files (ACLStringHasSpaces). */
+    /** Whether the text has whitespace or NUL bytes, which would make names and patterns ambiguous in files (ACLStringHasSpaces). */
     static boolean hasSpaces(String text) {
         return text.chars().anyMatch(letter -> letter == ' ' || letter == 0 || (letter >= '\t' && letter <= '\r'));
     }

@@ -14,7 +14,7 @@ final class Selector {
     static final int READ_AND_WRITE = KeyAccess.READ | KeyAccess.WRITE;
 
     private final CommandSet commands;
-    /** Patterns with what is allowed for keys that match. */
+    /** Key patterns, each with the {@link KeyAccess} bits that it grants. */
     private final Map<String, Integer> keys = new LinkedHashMap<>();
 
     private final List<String> channels = new ArrayList<>();
@@ -51,7 +51,7 @@ final class Selector {
         return allChannels;
     }
 
-    /** Patterns of channels; none for all channels. */
+    /** The allowed channel patterns; empty if all channels are allowed. */
     List<String> channels() {
         return channels;
     }
@@ -76,7 +76,7 @@ final class Selector {
         }
     }
 
-    /** Null when the call is allowed (ACLSelectorCheckCmd). */
+    /** Why this selector denies the call; null if it allows the call (ACLSelectorCheckCmd). */
     @Nullable
     Denial denial(Call call) {
         if (!allowsCommand(call)) {
@@ -117,13 +117,13 @@ final class Selector {
                         && new Glob(Latin.bytes(pattern.getKey())).matches(key));
     }
 
-    /** Whether every key there is may be read. */
+    /** Whether this selector grants read access to all keys. */
     boolean allowsReadingAllKeys() {
         Integer star = keys.get("*");
         return allKeys || (star != null && (star & KeyAccess.READ) != 0);
     }
 
-    /** A pattern to subscribe to must be in the list as it is (ACLCheckChannelAgainstList). */
+    /** Whether a channel matches one of the patterns. A subscription pattern must equal one of them literally (ACLCheckChannelAgainstList). */
     static boolean allowsChannel(List<String> patterns, byte[] channel, boolean isPattern) {
         String text = Latin.text(channel);
         return patterns.stream()
@@ -147,7 +147,7 @@ final class Selector {
         return allChannels ? "&*" : String.join(" ", words);
     }
 
-    /** The rules that make such a selector (ACLDescribeSelector). */
+    /** This selector as a string of ACL rules (ACLDescribeSelector). */
     String described() {
         String keyRules = describedKeys();
         String channelRules = describedChannels();

@@ -103,8 +103,8 @@ final class UserRules {
     }
 
     /**
-     * Joins the words of selectors that were given in several arguments (ACLMergeSelectorArguments); null when a parenthesis stays open, whose word
-     * is then the last of the list {@code open}.
+     * Joins selectors that span several arguments (ACLMergeSelectorArguments).
+     * Returns null if a parenthesis is not closed; the last element of {@code open} is then the word that opened it.
      */
     static @Nullable List<String> merged(List<String> words, List<String> open) {
         List<String> rules = new ArrayList<>();

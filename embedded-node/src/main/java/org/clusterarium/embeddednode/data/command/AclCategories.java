@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 
-/** ACL categories of commands: what follows from flags and group, and what redis-server 7.0 sets command by command (commands/*.json). */
+/** Computes a command's ACL categories from its flags and group, plus the per-command exceptions of redis-server 7.0 (commands/*.json). */
 public final class AclCategories {
     /** All categories in the order of ACL CAT. */
     public static final List<String> ALL = List.of(
@@ -35,7 +35,7 @@ public final class AclCategories {
 
     private AclCategories() {}
 
-    /** Names with {@code @}, sorted. */
+    /** The command's ACL categories, sorted and prefixed with {@code @}. */
     public static Set<String> of(CommandSpec spec) {
         Set<String> categories = ofFlags(spec);
         String group = spec.doc().group().replace("-", "");

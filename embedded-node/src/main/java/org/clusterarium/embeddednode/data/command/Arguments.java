@@ -36,12 +36,12 @@ public final class Arguments {
         return Decimal.toLong(argument);
     }
 
-    /** As {@link #integer(byte[])}, with another error line. */
+    /** As {@link #integer(byte[])}, with a custom error message. */
     public static long integer(byte[] argument, String error) {
         return atLeast(argument, Long.MIN_VALUE, error);
     }
 
-    /** A 64-bit integer that is not below {@code least}; anything else is an error reply with that line. */
+    /** Parses a 64-bit integer of at least {@code min}; otherwise fails with the given error. */
     public static long atLeast(byte[] argument, long least, String error) {
         CommandError.refuseIf(!Decimal.isLong(argument) || Decimal.toLong(argument) < least, error);
         return Decimal.toLong(argument);
@@ -52,12 +52,12 @@ public final class Arguments {
         return atLeast(argument, 0, "ERR value is out of range, must be positive");
     }
 
-    /** A 64-bit integer, or the fallback if the argument is none. */
+    /** Parses a 64-bit integer; returns the fallback if the argument is not one. */
     public static long integerOr(byte[] argument, long fallback) {
         return Decimal.isLong(argument) ? Decimal.toLong(argument) : fallback;
     }
 
-    /** A double; anything else, also NaN, is an error reply with that line. */
+    /** Parses a double; fails with the given error for invalid input and for NaN. */
     static double floating(byte[] argument, String error) {
         double number = DoubleText.exact(argument);
         CommandError.refuseIf(Double.isNaN(number), error);
@@ -77,7 +77,7 @@ public final class Arguments {
         return Arrays.asList(args).subList(position, args.length);
     }
 
-    /** An integer in a range; the error is that of a bad integer. */
+    /** Parses an integer within inclusive bounds; a value outside them gets the "not an integer" error. */
     public static int integer(byte[] argument, int least, int most) {
         long value = integer(argument);
         if (value < least || value > most) {
@@ -86,7 +86,7 @@ public final class Arguments {
         return (int) value;
     }
 
-    /** The number of a database; beyond 32 bits it has an error of its own (getIntFromObjectOrReply, object.c). */
+    /** Parses a database index; a value beyond 32 bits gets its own range error (getIntFromObjectOrReply, object.c). */
     static int database(byte[] argument) {
         long value = integer(argument);
         if (value != (int) value) {
@@ -105,7 +105,7 @@ public final class Arguments {
         return new String(argument, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
     }
 
-    /** The first bytes for an error message, one character a byte. */
+    /** Decodes at most {@code max} bytes as UTF-8, for an error message. */
     public static String printable(byte[] argument, int most) {
         return new String(argument, 0, Math.min(argument.length, most), StandardCharsets.UTF_8);
     }

@@ -27,7 +27,7 @@ final class BitCommands {
                 command("bitop", BitCommands::bitop));
     }
 
-    /** A position among bits, from 0 up to what the longest string has. */
+    /** Parses a bit offset, which must lie within the maximum string length. */
     static long offset(byte[] argument) {
         return checkedOffset(Arguments.integerOr(argument, -1));
     }
@@ -43,7 +43,7 @@ final class BitCommands {
         return new CommandError("ERR bit offset is not an integer or out of range");
     }
 
-    /** The bit, 0 behind the end. */
+    /** The bit at the offset; 0 beyond the end of the string. */
     static int bit(StringValue value, long offset) {
         long at = offset >> 3;
         return at < value.length() ? (value.array()[(int) at] >> (7 - (offset & 7))) & 1 : 0;
@@ -81,7 +81,7 @@ final class BitCommands {
     /**
      * Bits from the first to the last one, both included.
      *
-     * @param endGiven whether the caller said where to end
+     * @param endGiven whether the command has an end argument
      */
     private record Range(long first, long last, boolean endGiven) {
         boolean isEmpty() {
@@ -166,7 +166,7 @@ final class BitCommands {
         call.reply().integer(range.isEmpty() ? -1 : position(value, (int) wanted, range));
     }
 
-    /** The first such bit; a string without end has zeros behind it. */
+    /** The position of the first bit with the wanted value, or -1. If the range has no explicit end, the string counts as padded with zeros. */
     private static long position(StringValue value, int wanted, Range range) {
         byte uniform = (byte) (wanted == 1 ? 0 : 0xff);
         long at = range.first();
@@ -207,7 +207,7 @@ final class BitCommands {
         call.reply().integer(result.length);
     }
 
-    /** Shorter strings count as if zeros were behind them. */
+    /** Applies the BITOP operation to the sources. Shorter strings are padded with zeros. */
     private static byte[] combined(String operation, List<StringValue> sources) {
         int length = sources.stream().mapToInt(StringValue::length).max().orElse(0);
         byte[] result = new byte[length];

@@ -109,7 +109,7 @@ final class BitFieldCommands {
         return new Type(signed, (int) bits);
     }
 
-    /** In bits, or with {@code #} in integers of that type. */
+    /** Parses a bit offset. With the prefix {@code #}, the number is multiplied by the type's width. */
     private static long offset(byte[] word, Type type) {
         if (word.length == 0 || word[0] != '#') {
             return BitCommands.offset(word);
@@ -157,7 +157,7 @@ final class BitFieldCommands {
         call.changed(changes);
     }
 
-    /** Whether the value changed. */
+    /** Runs one operation and writes its reply. Returns whether the value changed. */
     private static boolean perform(CommandCall call, Operation operation, BitmapValue bitmap) {
         long before = read(bitmap, operation.type(), operation.offset());
         if (operation.kind() == Kind.GET) {
@@ -176,7 +176,7 @@ final class BitFieldCommands {
         return before != after;
     }
 
-    /** Value and increment together as the type can hold them; null when they do not fit and must not be changed. */
+    /** The sum of value and increment under the operation's overflow mode; null if it overflows in mode FAIL. */
     private static @Nullable Long fitting(Operation operation, long value, long increment) {
         Type type = operation.type();
         int over = type.signed() ? signedOverflow(type, value, increment) : unsignedOverflow(type, value, increment);

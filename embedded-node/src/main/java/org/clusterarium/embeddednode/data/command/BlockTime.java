@@ -6,13 +6,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 
-/** Time that a blocking command waits (getTimeoutFromObjectOrReply, timeout.c). */
+/** Parses the timeout of a blocking command (getTimeoutFromObjectOrReply, timeout.c). */
 final class BlockTime {
     private static final BigDecimal MILLIS_PER_SECOND = BigDecimal.valueOf(1000);
 
     private BlockTime() {}
 
-    /** Milliseconds from seconds with a fraction, rounded up; 0 is for ever. */
+    /** Parses fractional seconds into milliseconds, rounded up; 0 means no timeout. */
     static long ofSeconds(byte[] argument, long nowMillis) {
         BigDecimal seconds;
         try {
@@ -33,7 +33,7 @@ final class BlockTime {
         return millis.longValue();
     }
 
-    /** Whole milliseconds; 0 is for ever. */
+    /** Parses whole milliseconds, capped so that the deadline cannot overflow; 0 means no timeout. */
     static long ofMillis(byte[] argument, long nowMillis) {
         return Math.min(millis(argument), Long.MAX_VALUE - nowMillis);
     }

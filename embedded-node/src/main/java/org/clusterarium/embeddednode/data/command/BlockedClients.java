@@ -20,8 +20,8 @@ import org.clusterarium.embeddednode.data.keyspace.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that wait for a key to hold something (blocked.c). After a command changed such a key, the commands of who waits for it run again, the
- * longest waiting client first; a command that still finds nothing goes on waiting.
+ * Clients blocked on keys by commands such as BLPOP (blocked.c). When such a key changes, their commands run again, longest waiting client first. A client whose
+ * command still finds nothing stays blocked.
  */
 public final class BlockedClients {
     /** The error that ends the wait of a client when its master becomes a replica. */
@@ -36,7 +36,7 @@ public final class BlockedClients {
     private BiConsumer<Client, byte[][]> runAgain = (client, args) -> {};
     private BiFunction<Client, byte[][], @Nullable String> elsewhere = (client, args) -> null;
 
-    /** How a wait goes on when one of its keys changed. */
+    /** Decides how a blocked command resumes when one of its keys has changed. */
     interface Resumption {
         /** The command to run now that this key changed. */
         byte[][] again(byte[] key);
@@ -112,10 +112,10 @@ public final class BlockedClients {
     }
 
     /**
-     * Connects it with who runs commands.
+     * Connects this object to the command dispatcher.
      *
-     * @param again runs a client's command
-     * @param redirect tells the error line of a command that another node serves now, null for this one
+     * @param again runs a client's command again
+     * @param redirect returns the redirection error if another node now serves the command, otherwise null
      */
     public void wire(BiConsumer<Client, byte[][]> again, BiFunction<Client, byte[][], @Nullable String> redirect) {
         runAgain = again;
@@ -123,15 +123,15 @@ public final class BlockedClients {
     }
 
     /**
-     * The call found nothing: its client waits for one of the keys to hold a value of that type. Who may not block is answered the null array.
+     * Blocks the client until one of the keys holds a value of the given type. A client that must not block gets a null array.
      *
-     * @param timeoutMillis 0 waits for ever
+     * @param timeoutMillis 0 for no timeout
      */
     void await(CommandCall call, List<byte[]> keys, ValueType type, long timeoutMillis) {
         await(call, keys, type, timeoutMillis, new SameCommand(call.args()));
     }
 
-    /** As {@link #await(CommandCall, List, ValueType, long)}, for a command that does not go on by running again as it is. */
+    /** As {@link #await(CommandCall, List, ValueType, long)}, for a command that cannot resume by running again unchanged. */
     void await(CommandCall call, List<byte[]> keys, ValueType type, long timeoutMillis, Resumption resumption) {
         Client client = call.client();
         Waiting already = waiting.get(client.id());
@@ -155,7 +155,7 @@ public final class BlockedClients {
         client.endBlock = error -> endWith(one, error);
     }
 
-    /** A command changed these keys. */
+    /** Marks changed keys as ready if clients are blocked on them. */
     public void changed(int db, List<byte[]> keys) {
         for (byte[] key : keys) {
             Place place = new Place(db, key);
@@ -165,12 +165,12 @@ public final class BlockedClients {
         }
     }
 
-    /** A database was emptied or exchanged with another. */
+    /** Marks all awaited keys of a database as ready, after it was flushed or swapped. */
     public void cleared(int db) {
         byKey.keySet().stream().filter(place -> place.db == db).forEach(ready::add);
     }
 
-    /** Its line of INFO clients. */
+    /** Appends {@code clients_in_timeout_table} to INFO clients. */
     public void info(StringBuilder text) {
         InfoSections.field(
                 text,
@@ -185,7 +185,7 @@ public final class BlockedClients {
         return waiting.isEmpty();
     }
 
-    /** Serves who waits for keys that changed. To be called after each command of a client, not within one. */
+    /** Resumes the clients blocked on changed keys. Call it after each client command, never during one. */
     public void serve() {
         Place place;
         while ((place = ready.poll()) != null) {
@@ -231,7 +231,7 @@ public final class BlockedClients {
         }
     }
 
-    /** Time passed: ends waits whose time is over, whose slot has moved, or that a replica cannot serve. */
+    /** Unblocks clients that timed out, whose slot has moved or is down, or whose master has become a replica. */
     public void tick() {
         serve();
         for (Waiting one : List.copyOf(waiting.values())) {
@@ -252,7 +252,7 @@ public final class BlockedClients {
         return node.replication().isReplica() && !one.onReplica ? BECAME_REPLICA : null;
     }
 
-    /** Ends a wait with that error, or for null as its timeout would. */
+    /** Unblocks a client with the given error, or with the timeout reply if the error is null. */
     private void endWith(Waiting one, @Nullable String error) {
         if (error == null) {
             one.client.reply().nullArray();
@@ -263,7 +263,7 @@ public final class BlockedClients {
         end(one);
     }
 
-    /** A client is gone. */
+    /** Forgets a client that has disconnected. */
     public void closed(Client client) {
         Waiting one = waiting.get(client.id());
         if (one != null) {

@@ -51,11 +51,11 @@ public final class ClientCommands {
                 command("client|no-evict", this::noEvict));
     }
 
-    /** What came after redis-server 7.0. */
+    /** The sub-commands added after redis-server 7.0 that the emulated version has. */
     private List<CommandSpec> newer(ServerVersion version) {
         CommandSpec info = command("client|setinfo", ClientCommands::setInfo);
         CommandSpec touch = command("client|no-touch", ClientCommands::noTouch);
-        // No capability changes an answer of this node.
+        // No client capability affects this node's replies.
         CommandSpec capabilities = command("client|capa", call -> call.reply().ok());
         if (!version.isNewerThanRedis7()) {
             return List.of();
@@ -81,7 +81,7 @@ public final class ClientCommands {
         call.reply().ok();
     }
 
-    /** Nothing is evicted here, so that it makes no difference who touches a key. */
+    /** CLIENT NO-TOUCH only validates its argument, because this node never evicts keys. */
     private static void noTouch(CommandCall call) {
         Arguments.either(call.args()[2], "on", "off");
         call.reply().ok();
@@ -100,7 +100,7 @@ public final class ClientCommands {
         call.reply().ok();
     }
 
-    /** A name without blanks and control characters; anything else ends the command. */
+    /** Returns the client name; fails if it has spaces, control characters or non-ASCII bytes. */
     static byte[] checkedName(byte[] name) {
         if (!isPlain(name)) {
             throw new CommandError("ERR Client names cannot contain spaces, newlines or special characters.");

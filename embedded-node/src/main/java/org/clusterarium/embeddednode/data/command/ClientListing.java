@@ -12,9 +12,9 @@ import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.core.User;
 
 /**
- * The lines of CLIENT LIST and CLIENT INFO (catClientInfoString, networking.c), field by field. {@code qbuf}
- * is what was read and waits to run, {@code rbs} and {@code rbp} are the buffer of replies and the most it held. Sockets belong to the driver: what
- * they hold is not counted, and {@code fd} is -1, as is shown for a client without connection.
+ * Formats the lines of CLIENT LIST and CLIENT INFO (catClientInfoString, networking.c). {@code qbuf} counts commands that were read but have not run. {@code rbs}
+ * and {@code rbp} are the size and peak of the reply buffer. The driver owns the sockets, so their buffers are not counted and {@code fd} is -1, as for a client
+ * without a connection.
  */
 public final class ClientListing {
     private static final long MILLIS_PER_SECOND = 1000;

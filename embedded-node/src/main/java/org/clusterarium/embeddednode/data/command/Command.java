@@ -11,11 +11,11 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.ScriptFlag;
 import org.jspecify.annotations.Nullable;
 
-/** A row of the table at work: its specification with the flags the dispatcher asks for on each call, its sub-commands, its counters. */
+/** An entry of the command table at run time: its specification, precomputed flags for the dispatcher, sub-commands and statistics. */
 public final class Command {
     private static final Set<String> NEVER_QUEUED = Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
-    /** Commands of streams that signalKeyAsReady is called for (t_stream.c). */
+    /** The stream commands that call signalKeyAsReady (t_stream.c). */
     private static final Set<String> WAKING_READERS = Set.of("xadd", "xgroup|destroy");
 
     private static final Set<String> FOR_SUBSCRIBERS = Set.of(
@@ -40,20 +40,20 @@ public final class Command {
     public final boolean mayReplicate;
     /** Whether it is refused when memory is short. */
     public final boolean needsMemory;
-    /** Whether a transaction must not have it. */
+    /** Whether the command is forbidden inside MULTI. */
     public final boolean forbiddenInTransactions;
     /** Whether it is EXEC, whose permissions are those of the queued commands too. */
     public final boolean isExec;
-    /** Whether it runs at once inside of a transaction. */
+    /** Whether it runs immediately inside MULTI instead of being queued. */
     public final boolean isNeverQueued;
     /** Whether a subscriber may send it in RESP2. */
     public final boolean isForSubscribers;
-    /** Whether it is refused because this node knows its name only. */
+    /** Whether this node knows the command's name but does not implement it. */
     public final boolean isNotOffered;
-    /** Whether its changes may be what a blocked client waits for. */
+    /** Whether its changes can wake a blocked client. */
     public final boolean wakes;
 
-    /** Whether its replies are messages, which reach a client that wants no replies too (CLIENT REPLY). */
+    /** Whether it replies with pub/sub messages, which are sent even if CLIENT REPLY has turned replies off. */
     public final boolean answersByMessages;
 
     /** Whether it is EVAL, FCALL or one of their variants. */
@@ -66,7 +66,7 @@ public final class Command {
     private @Nullable CommandTable children;
     private long calls;
 
-    /** Null until a call has taken time. */
+    /** Latencies of the calls; null until the first one is recorded. */
     @Nullable
     LatencyHistogram latencies;
 
@@ -154,7 +154,7 @@ public final class Command {
         return keys;
     }
 
-    /** What it does to which keys; empty for a command without keys. */
+    /** The key specifications (positions and access); empty for a command without keys. */
     List<KeySpecification> keySpecifications() {
         return keySpecifications;
     }
@@ -164,7 +164,7 @@ public final class Command {
         return hasKeys() && !keySpecifications.get(0).isNotKey();
     }
 
-    /** Executions. */
+    /** How many times the command was executed. */
     public long calls() {
         return calls;
     }
@@ -179,7 +179,7 @@ public final class Command {
         return rejected;
     }
 
-    /** Executions that answered an error. */
+    /** How many executions replied with an error. */
     public long failed() {
         return failed;
     }

@@ -16,17 +16,21 @@ import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 
 /**
- * The keyspace events of a command that has changed something. Most follow from its words, or from the words that replicas get in its place. A
- * command whose words do not tell, such as DEL with several keys, calls {@link Databases#event} itself.
+ * Emits the keyspace events of a write command, derived from its arguments or from the commands propagated in its place. Where the arguments are not enough, as for
+ * DEL with several keys, the command calls {@link Databases#event} itself.
  */
 public record CommandEvents(Databases keyspace, int db) {
-    /** Their events have their own names, although replicas get other commands. */
+    /** Commands whose events keep the original command name, although other commands are propagated to replicas. */
     private static final Set<String> AS_SENT = Set.of("incrbyfloat", "hincrbyfloat", "spop");
 
     private static final Set<String> OWN_EVENTS = Set.of("del", "unlink", "xreadgroup", "xclaim", "xautoclaim");
     private static final Set<String> EXPIRY_OPTIONS = Set.of("ex", "px", "exat", "pxat");
 
-    /** @param instead what replicas get in place of the call; empty if they get the call */
+    /**
+     * Emits the events of an executed command.
+     *
+     * @param instead the commands propagated to replicas in its place; empty if the call itself is propagated
+     */
     public void executed(Command command, byte[][] args, List<byte[][]> instead) {
         String name = command.spec().name();
         if (name.equals("sort") || name.startsWith("georadius")) {
@@ -110,7 +114,7 @@ public record CommandEvents(Databases keyspace, int db) {
         removed(LIST, fromLeft ? "lpop" : "rpop", args[1]);
     }
 
-    /** Elements were removed; the last one takes the key with it. */
+    /** Emits the event for removed elements, followed by {@code del} if the key is now gone. */
     public void removed(EventClass kind, String event, byte[] key) {
         tell(kind, event, key);
         if (!keyspace.db(db).isStored(key)) {
@@ -118,7 +122,7 @@ public record CommandEvents(Databases keyspace, int db) {
         }
     }
 
-    /** A result was stored; an empty one deletes the key. */
+    /** Emits the event for a stored result, or {@code del} if an empty result deleted the key. */
     private void stored(EventClass kind, String event, byte[] key) {
         boolean exists = keyspace.db(db).isStored(key);
         tell(exists ? kind : GENERIC, exists ? event : "del", key);

@@ -13,13 +13,12 @@ import org.clusterarium.embeddednode.core.CommandSpec.KeyFinder;
 import org.clusterarium.embeddednode.core.CommandSpec.Keys;
 import org.jspecify.annotations.Nullable;
 
-/** What the server knows and tells (COMMAND, COMMAND DOCS) about each command. Its code is added where {@link #command} is called. */
+/** The metadata of every command, as reported by COMMAND and COMMAND DOCS. {@link #command} attaches a handler to it. */
 public final class CommandList {
     /**
-     * Below the name of a group stand its commands, one a line, e.g. {@code rename 3 write 1,2,1 1.0.0 Rename a key}: name; number of arguments
-     * with the name, negative for at least that many; flags; first key, last key and distance between keys, or just the place of the only
-     * key; the version that brought the command; its summary. A {@code -} is for none. What Valkey tells in other words has a line of its own,
-     * which begins with {@link #VALKEY}. {@link KeyCommandList} continues it.
+     * Commands by group, one per line, e.g. {@code rename 3 write 1,2,1 1.0.0 Rename a key}. Columns: name, arity, flags, keys, first version, summary. The arity
+     * includes the name; a negative one is a minimum. Keys are "first,last,step" or the position of the only key. {@code -} means none. Where Valkey's metadata
+     * differs, a separate line starts with {@link #VALKEY}. {@link KeyCommandList} continues the table.
      */
     private static final String TABLE = """
             # connection
@@ -203,19 +202,19 @@ public final class CommandList {
             sentinel|slaves 3 admin - 2.8.0 List the monitored slaves
             """;
 
-    /** Before the name of a command whose line is Valkey's. */
+    /** The name prefix of a table line that holds Valkey's variant of a command. */
     static final String VALKEY = "valkey:";
 
     private static final Map<String, CommandSpec> ROWS = rows();
 
     private CommandList() {}
 
-    /** The row of a command with its code. */
+    /** The specification of the named command, with the given handler. */
     public static CommandSpec command(String name, CommandHandler handler) {
         return command(name, null, handler);
     }
 
-    /** The row of a command with its code, and with what finds all its keys because some have no fixed place. */
+    /** The specification of the named command, with its handler and a finder for keys that have no fixed position. */
     public static CommandSpec command(String name, @Nullable KeyFinder finder, CommandHandler handler) {
         CommandSpec row = ROWS.get(name);
         if (row == null) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.jspecify.annotations.Nullable;
 
-/** The commands a node knows, by name in any case. Looking up makes no garbage. */
+/** A node's commands, looked up by case-insensitive name without allocating. */
 public final class CommandTable {
     private static final int HASH_FACTOR = 31;
 
@@ -108,17 +108,17 @@ public final class CommandTable {
         return children != null && args.length > 1 ? children.find(args[1]) : command;
     }
 
-    /** All commands that are offered, sorted by name; without sub-commands. */
+    /** All supported commands, sorted by name; without sub-commands. */
     public Collection<Command> all() {
         return offered;
     }
 
-    /** The number of commands, also of those that are known by name only; without sub-commands. */
+    /** The number of commands, including unsupported ones; without sub-commands. */
     public int size() {
         return byName.size();
     }
 
-    /** Every command, also those that are known by name only, sorted by name. Each is followed by its sub-commands. */
+    /** All commands, including unsupported ones, sorted by name. Each is followed by its sub-commands. */
     public List<Command> withSubcommands() {
         List<Command> all = new ArrayList<>();
         for (Command command : byName.values()) {
@@ -131,7 +131,7 @@ public final class CommandTable {
         return all;
     }
 
-    /** As {@link #withSubcommands}, only those that are offered. */
+    /** As {@link #withSubcommands}, but only supported commands. */
     Stream<Command> offeredWithSubcommands() {
         return withSubcommands().stream().filter(command -> !command.isNotOffered);
     }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Hints of the commands of redis-server 7.0 for clients and proxies (commands/*.json, command_tips). */
 final class CommandTips {
-    /** A hint, then names of the commands that have it. The order is that of the hints of one command. */
+    /** Lines of the form {@code tip = command command …}. A command's tips are reported in the order of these lines. */
     private static final List<String> TIPS = List.of(
             "nondeterministic_output = client|info client|list cluster|bumpepoch "
                     + "cluster|count-failure-reports cluster|getkeysinslot cluster|info cluster|links cluster|nodes "
@@ -42,7 +42,7 @@ final class CommandTips {
 
     private CommandTips() {}
 
-    /** Turns lists of names round: what the lines {@code text = name name …} say of each name, in their order. */
+    /** Inverts lines of the form {@code text = name name …} into a map from each name to its texts, in line order. */
     static Map<String, List<String>> byName(List<String> lines) {
         Map<String, List<String>> found = new TreeMap<>();
         for (String line : lines) {

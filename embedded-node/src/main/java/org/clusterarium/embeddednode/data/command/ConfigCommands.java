@@ -47,7 +47,7 @@ public final class ConfigCommands {
         Map<String, String> all = config.shown();
         all.put("replicaof", masterAddress());
         all.put("slaveof", masterAddress());
-        // A name without wildcards is answered as it was written.
+        // A name without wildcards is returned in the client's spelling.
         Map<String, String> chosen = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (int at = 2; at < call.args().length; at++) {
             String wanted = Arguments.text(call.args()[at]);
@@ -95,7 +95,7 @@ public final class ConfigCommands {
         return new CommandError("ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + reason);
     }
 
-    /** All or none. */
+    /** Sets all directives; if one fails, restores the previous values of all. */
     private void setAll(Map<Directive<?>, byte[]> wanted) {
         List<Directive<?>> done = new ArrayList<>();
         List<@Nullable Object> before = new ArrayList<>();

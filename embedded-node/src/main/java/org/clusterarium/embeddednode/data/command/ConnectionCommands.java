@@ -23,7 +23,11 @@ public final class ConnectionCommands {
     private final ServerEnvironment node;
     private final Consumer<Client> onReset;
 
-    /** @param onReset ends what other parts keep of a client that sends RESET */
+    /**
+     * Creates the commands.
+     *
+     * @param onReset clears the state that other components hold for a client that sends RESET
+     */
     public ConnectionCommands(ServerEnvironment node, Consumer<Client> onReset) {
         this.node = node;
         this.onReset = onReset;

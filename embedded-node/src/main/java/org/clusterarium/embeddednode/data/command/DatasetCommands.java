@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.keyspace.Databases;
 public final class DatasetCommands {
     private DatasetCommands() {}
 
-    /** Their rows for the server that the node answers as. */
+    /** The specifications of these commands for the server version that the node emulates. */
     public static List<CommandSpec> specs(NodeEnvironment node, Databases keyspace, BlockedClients blocked) {
         List<CommandSpec> rows = new ArrayList<>();
         rows.addAll(new KeyCommands(node, keyspace).specs());

@@ -26,7 +26,11 @@ final class DatasetDigest {
     private final Function<byte[], String> sha1;
     private final byte[] sum = new byte[20];
 
-    /** @param sha1 as hexadecimal digits */
+    /**
+     * Creates an empty digest.
+     *
+     * @param sha1 computes a SHA-1 hash as hexadecimal digits
+     */
     DatasetDigest(Function<byte[], String> sha1) {
         this.sha1 = sha1;
     }
@@ -42,7 +46,7 @@ final class DatasetDigest {
         return HexFormat.of().formatHex(sum);
     }
 
-    /** Only zeros for a missing key. */
+    /** The digest of one value; all zeros for a missing key. */
     String ofValue(Database database, @Nullable Entry entry) {
         return HexFormat.of().formatHex(entry == null ? sum : value(database, entry).sum);
     }
@@ -82,7 +86,7 @@ final class DatasetDigest {
         return part;
     }
 
-    /** The order of such calls does not change the result. */
+    /** Mixes data into the digest by XOR, so the order of calls does not matter. */
     private void add(byte[] data) {
         byte[] hash = hash(data);
         for (int i = 0; i < sum.length; i++) {
@@ -90,7 +94,7 @@ final class DatasetDigest {
         }
     }
 
-    /** The order of such calls changes the result. */
+    /** Mixes data into the digest and rehashes it, so the order of calls matters. */
     private void append(byte[] data) {
         add(data);
         System.arraycopy(hash(sum), 0, sum, 0, sum.length);

@@ -21,13 +21,17 @@ import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** DEBUG as far as tools and test suites ask for it. It shows nothing of the internals of redis-server. */
+/** The DEBUG sub-commands that tools and test suites need. They do not imitate redis-server's internals. */
 public final class DebugCommands {
     private static final double MICROS_PER_SECOND = 1_000_000;
     private static final double MAX_SECONDS = 3600 * 24;
     private static final int ANY_NUMBER = -1;
 
-    /** @param arguments how many follow its name */
+    /**
+     * A DEBUG sub-command.
+     *
+     * @param arguments how many arguments follow its name
+     */
     private record Subcommand(String name, int arguments, String help, Consumer<CommandCall> handler) {
         boolean matches(byte[][] args) {
             return Arguments.is(args[1], name) && (arguments == ANY_NUMBER || args.length == 2 + arguments);
@@ -63,7 +67,11 @@ public final class DebugCommands {
                     "set-disable-deny-scripts", 1, " <0|1>: With 1, scripts may send DEBUG.", this::allowInScripts),
             new Subcommand("sleep", 1, " <seconds>: Stop the node. Decimals allowed.", this::sleep));
 
-    /** @param sha1 as hexadecimal digits */
+    /**
+     * Creates the commands.
+     *
+     * @param sha1 computes a SHA-1 hash as hexadecimal digits
+     */
     public DebugCommands(NodeEnvironment node, Databases keyspace, Function<byte[], String> sha1) {
         this.node = node;
         this.keyspace = keyspace;

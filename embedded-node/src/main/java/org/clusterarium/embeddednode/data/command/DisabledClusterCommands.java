@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.CommandSpec;
 
-/** The cluster's commands of a node that is not in cluster mode: they exist and say so. */
+/** Stubs of the cluster commands for a node without cluster mode; they reply that cluster support is disabled. */
 public final class DisabledClusterCommands {
     static final String REFUSAL = "ERR This instance has cluster support disabled";
 

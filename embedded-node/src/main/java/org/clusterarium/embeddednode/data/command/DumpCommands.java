@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 
-/** DUMP and RESTORE: values on their way between servers (cluster.c). */
+/** DUMP and RESTORE, which serialize values for transfer between servers (cluster.c). */
 final class DumpCommands {
     private static final byte[] ABSTTL = Arguments.bytes("ABSTTL");
     private static final byte[] DEL = Arguments.bytes("DEL");
@@ -97,7 +97,7 @@ final class DumpCommands {
         }
     }
 
-    /** The call with an absolute time where one is given, and a payload that older servers among replicas read too. */
+    /** The RESTORE to propagate: a TTL becomes an absolute time, and the payload is re-encoded if older replicas could not read it. */
     private static byte[][] forOthers(byte[][] args, Value value, long expireAt) {
         List<byte[]> command = new ArrayList<>(List.of(args));
         if (expireAt > 0) {

@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 
 /** NX, XX, GT and LT (parseExtendedExpireArgumentsOrReply). */
 record ExpiryConditions(boolean nx, boolean xx, boolean gt, boolean lt) {
-    /** Reads the options from one argument up to another one. */
+    /** Parses the options from index {@code from} up to {@code to}, exclusive. */
     static ExpiryConditions of(byte[][] args, int from, int to) {
         boolean nx = false;
         boolean xx = false;

@@ -51,7 +51,7 @@ record ExpiryTime(boolean seconds, boolean absolute) {
         return millis + nowMillis;
     }
 
-    /** Reads the expiry of a hash field: no negative numbers, and with redis-server 8 nothing beyond 46 bits. */
+    /** Parses the expiry of a hash field. It must not be negative, and redis-server 8 limits it to 46 bits. */
     long ofFields(byte[] argument, long nowMillis, String command, boolean valkey) {
         long value = Arguments.integer(argument);
         if (value < 0) {

@@ -3,8 +3,8 @@ package org.clusterarium.embeddednode.data.command;
 import java.util.List;
 
 /**
- * The end {@code FIELDS count field …} of the commands about expiring fields. redis-server 8 wants FIELDS at its place, Valkey 9 finds it anywhere; each
- * has errors of its own.
+ * The trailing {@code FIELDS count field …} of the hash field expiry commands. redis-server 8 requires FIELDS at a fixed position, Valkey 9 searches for it; their
+ * errors differ.
  */
 record FieldArguments(int keyword, List<byte[]> fields) {
     private static final String COUNT_OF_VALKEY =
@@ -13,10 +13,10 @@ record FieldArguments(int keyword, List<byte[]> fields) {
     static final String NOT_POSITIVE = "ERR Number of fields must be a positive integer";
 
     /**
-     * As redis-server 8 reads it.
+     * Parses the fields as redis-server 8 does.
      *
-     * @param keyword where FIELDS must be
-     * @param notPositive what is said about a count that is no positive number
+     * @param keyword the index where FIELDS must be
+     * @param notPositive the error for a count that is not a positive number
      */
     static FieldArguments ofRedis(byte[][] args, int keyword, String notPositive) {
         if (keyword >= args.length || !Arguments.is(args[keyword], "fields")) {
@@ -32,7 +32,7 @@ record FieldArguments(int keyword, List<byte[]> fields) {
         return new FieldArguments(keyword, Arguments.from(args, keyword + 2));
     }
 
-    /** Where Valkey 9 finds FIELDS, at the earliest at that argument; the last argument when there is none. */
+    /** The index of FIELDS at or after {@code from}, as Valkey 9 searches for it; the last index if it is missing. */
     static int keywordOfValkey(byte[][] args, int from) {
         int at = from;
         while (at < args.length - 1 && !Arguments.is(args[at], "fields")) {
@@ -41,7 +41,7 @@ record FieldArguments(int keyword, List<byte[]> fields) {
         return at;
     }
 
-    /** As Valkey 9 reads it, with a number of arguments for each field. */
+    /** Parses the fields as Valkey 9 does, with {@code argsPerField} arguments for each field. */
     static FieldArguments ofValkey(byte[][] args, int keyword, int each) {
         if (keyword >= args.length - 1) {
             throw new CommandError(COUNT_OF_VALKEY);

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.jspecify.annotations.Nullable;
 
-/** What stands before FIELDS in HGETEX and HSETEX, and the fields (with values) after it. */
+/** The parsed arguments of HGETEX and HSETEX: the options before FIELDS, and the fields (with values) after it. */
 final class FieldOptions {
     private static final int FIRST = 2;
     private static final String ONE_TIME = "ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified";
@@ -14,7 +14,7 @@ final class FieldOptions {
     private final boolean valkey;
     private final long nowMillis;
     private long expireAt = KeyspaceVisitor.NO_EXPIRY;
-    /** With the unit of the time that is given, null for none. */
+    /** The unit of the expiry option; null if there is none. */
     private @Nullable ExpiryTime unit;
 
     private byte[] time = {};
@@ -82,7 +82,7 @@ final class FieldOptions {
         }
     }
 
-    /** Reads one option; answers how many arguments it has, 0 when it is none. */
+    /** Parses one option. Returns how many arguments it consumed, or 0 if the argument is not an option. */
     private int option(byte[][] args, int at) {
         ExpiryTime given = ExpiryTime.named(args[at]);
         if (given != null && at + 1 < args.length) {
@@ -120,14 +120,14 @@ final class FieldOptions {
         }
     }
 
-    /** Reads the time, which Valkey does only after it has looked at the key. */
+    /** Parses the expiry time. Valkey does this only after the key lookup. */
     void readTime() {
         if (unit != null) {
             expireAt = unit.ofFields(time, nowMillis, ofSet ? "hsetex" : "hgetex", valkey);
         }
     }
 
-    /** Whether the condition is met by the hash, null for none. */
+    /** Whether the hash meets the NX, XX, FNX or FXX condition; a null hash is a missing key. */
     boolean allows(@Nullable HashValue hash) {
         if (condition.equals("nx") || condition.equals("xx")) {
             return (hash != null) == condition.equals("xx");

@@ -22,7 +22,7 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
     /** A member in the area. */
     record Match(ScoredMember member, GeoPoint point, double meters) {}
 
-    /** The members in the area, at most so many. */
+    /** The members inside the area, at most {@code max}. */
     List<Match> search(SortedSetValue set, long most) {
         int bits = bits();
         long mask = (1L << bits) - 1;
@@ -58,7 +58,7 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
         }
     }
 
-    /** How often each axis is divided, so that nine cells cover the area. */
+    /** The geohash precision, in bits per axis, at which nine cells cover the area. */
     private int bits() {
         double radius = isBox ? Math.sqrt(halfWidth * halfWidth + halfHeight * halfHeight) : halfWidth;
         double latitude = Math.abs(center.latitude());
@@ -77,7 +77,7 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
         return Math.max(1, enough ? bits : bits - 1);
     }
 
-    /** Whether the neighbours on one axis reach that many degrees to both sides. */
+    /** Whether the neighbouring cells on one axis extend at least {@code reach} degrees to both sides. */
     private static boolean covers(double degrees, double reach, int bits, double most) {
         long mask = (1L << bits) - 1;
         long cell = GeoPoint.cell(degrees, bits, most);

@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.resp.DoubleText;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Places in sorted sets (geo.c). */
+/** The GEO commands, which store coordinates in sorted sets (geo.c). */
 final class GeoCommands {
     private static final int DISTANCE_DECIMALS = 4;
 

@@ -47,7 +47,7 @@ record GeoPoint(double longitude, double latitude) {
         return Math.min(most, (edge(cell, BITS, most) + edge(cell + 1, BITS, most)) / 2);
     }
 
-    /** The lower edge of a row or column, on an axis from {@code -most} to {@code most} that is divided {@code bits} times. */
+    /** The lower edge of a row or column, on an axis from {@code -max} to {@code max} that is halved {@code bits} times. */
     static double edge(long cell, int bits, double most) {
         return -most + (double) cell / (1L << bits) * (2 * most);
     }
@@ -72,7 +72,7 @@ record GeoPoint(double longitude, double latitude) {
         return interleave(cell(longitude, BITS, MAX_LONGITUDE), cell(latitude, BITS, mostLatitude));
     }
 
-    /** The standard geohash, which reaches to the poles. There are no bits for its last letter. */
+    /** The standard geohash string (latitude up to 90 degrees). Its last character is always 0, because 52 bits do not fill it. */
     String geohash() {
         long hash = hash(90);
         StringBuilder text = new StringBuilder();
@@ -82,7 +82,7 @@ record GeoPoint(double longitude, double latitude) {
         return text.append('0').toString();
     }
 
-    /** By the haversine formula. */
+    /** The distance in meters, by the haversine formula. */
     double metersTo(GeoPoint other) {
         double from = latitude * RADIANS_PER_DEGREE;
         double to = other.latitude * RADIANS_PER_DEGREE;

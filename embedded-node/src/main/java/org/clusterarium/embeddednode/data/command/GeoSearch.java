@@ -6,7 +6,7 @@ import org.clusterarium.embeddednode.data.keyspace.ScoredMember;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of GEOSEARCH, GEORADIUS and their variants, in the order in which redis-server complains about them (georadiusGeneric, geo.c). */
+/** Parses and runs GEOSEARCH, GEORADIUS and their variants. Arguments are checked in redis-server's order (georadiusGeneric, geo.c). */
 final class GeoSearch {
     private final byte[][] args;
     private final String name;
@@ -51,7 +51,7 @@ final class GeoSearch {
         check();
     }
 
-    /** The place of the key that is searched. */
+    /** The argument index of the key to search. */
     static int source(String name) {
         return name.equals("geosearchstore") ? 2 : 1;
     }
@@ -72,7 +72,7 @@ final class GeoSearch {
         }
     }
 
-    /** The option is allowed here, and that many arguments follow. */
+    /** Fails with a syntax error unless the option is allowed and enough arguments follow. */
     private void expect(boolean allowed, int arguments) {
         require(allowed && at + arguments <= args.length, "syntax error");
     }

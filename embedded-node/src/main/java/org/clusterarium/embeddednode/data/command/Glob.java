@@ -1,9 +1,6 @@
 package org.clusterarium.embeddednode.data.command;
 
-/**
- * Patterns with {@code * ? [a-z] [^a] \x} (stringmatchlen, util.c). Runs in time proportional to pattern times text: after a star that failed only
- * the last star is tried again.
- */
+/** Matches glob patterns with {@code * ? [a-z] [^a] \x} (stringmatchlen, util.c). Takes O(pattern length × text length), because it backtracks only to the last star. */
 public final class Glob {
     private final byte[] pattern;
 
@@ -42,7 +39,7 @@ public final class Glob {
         return at == pattern.length;
     }
 
-    /** Matches one letter; answers the position behind the pattern's element, -1 when it does not match. */
+    /** Matches one byte against the pattern element at the index. Returns the index after the element, or -1 for a mismatch. */
     private int one(int at, byte letter) {
         return switch (pattern[at]) {
             case '?' -> at + 1;

@@ -43,7 +43,7 @@ final class HashCommands {
                 command("hincrbyfloat", HashCommands::incrbyfloat));
     }
 
-    /** The hash of a key to be changed, made when there is none. */
+    /** The hash at the command's first key, created if it is missing. */
     static HashValue toChange(CommandCall call) {
         HashValue hash = TypedValues.find(call, HashValue.class);
         return hash == null ? TypedValues.create(call, call.args()[1], ValueFactory::hash) : hash;
@@ -162,7 +162,7 @@ final class HashCommands {
         call.reply().bulk(text);
     }
 
-    /** Stores the new number; the field keeps its expiry, which is answered. */
+    /** Stores the new number and keeps the field's expiry. Returns that expiry. */
     private static long store(CommandCall call, byte[] text) {
         byte[] field = call.args()[2];
         HashValue hash = toChange(call);

@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Fields of hashes that expire, as Redis 8 or Valkey 9 have them (t_hash.c). Replicas and files get absolute times. */
+/** The hash field expiry commands (HEXPIRE and others) of Redis 8 or Valkey 9 (t_hash.c). Replicas and the AOF get absolute times. */
 final class HashExpiryCommands {
     private static final byte[] HDEL = Arguments.bytes("HDEL");
     private static final byte[] HPEXPIREAT = Arguments.bytes("HPEXPIREAT");
@@ -185,7 +185,7 @@ final class HashExpiryCommands {
 
     private void getex(CommandCall call) {
         if (!valkey) {
-            TypedValues.find(call, HashValue.class); // redis-server looks at the type first, Valkey at the arguments
+            TypedValues.find(call, HashValue.class); // redis-server checks the type first, Valkey the arguments
         }
         FieldOptions options = FieldOptions.ofGet(call.args(), call.keyspace().nowMillis(), valkey);
         HashValue hash = TypedValues.find(call, HashValue.class);
@@ -266,7 +266,7 @@ final class HashExpiryCommands {
         }
     }
 
-    /** Without conditions, which are met, and with the absolute time. */
+    /** The HSETEX to propagate: without the conditions, which already hold, and with an absolute expiry. */
     private static byte[][] forOthers(CommandCall call, FieldOptions options) {
         List<byte[]> command = new ArrayList<>(List.of(HSETEX, call.args()[1]));
         if (options.keepTtl()) {
@@ -307,7 +307,7 @@ final class HashExpiryCommands {
         }
     }
 
-    /** These fields, maybe none, were deleted. */
+    /** Propagates deleted fields as HDEL and removes the key if the hash is now empty. Does nothing for an empty list. */
     private static void deleted(CommandCall call, HashValue hash, List<byte[]> fields) {
         if (!fields.isEmpty()) {
             if (hash.size() == 0) {
@@ -317,7 +317,7 @@ final class HashExpiryCommands {
         }
     }
 
-    /** These fields, maybe none, expire at that Unix time in milliseconds. */
+    /** Propagates the fields' new expiry, in Unix milliseconds, as HPEXPIREAT. Does nothing for an empty list. */
     private static void expiring(CommandCall call, HashValue hash, List<byte[]> fields, long when) {
         if (!fields.isEmpty()) {
             byte[] count = Arguments.bytes(fields.size());
@@ -325,7 +325,7 @@ final class HashExpiryCommands {
         }
     }
 
-    /** These fields, maybe none, expire no more. */
+    /** Propagates the removal of the fields' expiry as HPERSIST. Does nothing for an empty list. */
     private static void persisted(CommandCall call, HashValue hash, List<byte[]> fields) {
         if (!fields.isEmpty()) {
             changed(call, hash, fields, HPERSIST, call.args()[1], FIELDS, Arguments.bytes(fields.size()));

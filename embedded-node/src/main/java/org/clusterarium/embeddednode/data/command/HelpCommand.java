@@ -11,7 +11,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 public final class HelpCommand {
     private HelpCommand() {}
 
-    /** The given sub-commands, their HELP, and the container, which does nothing itself unless its own row is the first. */
+    /** The given sub-commands plus a generated HELP. A stub for the container is added unless the first row is the container itself. */
     public static List<CommandSpec> family(String container, CommandSpec... rows) {
         List<CommandSpec> all = new ArrayList<>(List.of(rows));
         if (!rows[0].name().equals(container)) {
@@ -31,13 +31,13 @@ public final class HelpCommand {
         return all;
     }
 
-    /** The HELP of a container, which answers the lines of that text. */
+    /** A HELP sub-command that replies with the lines of the text. */
     public static CommandSpec of(String container, String text) {
         return command(
                 container + "|help", call -> call.reply().array(List.of(text.split("\n")), call.reply()::simple));
     }
 
-    /** The row of a container, which does nothing itself. */
+    /** A stub for a container command; it only replies "unknown subcommand". */
     public static CommandSpec container(String name) {
         return command(name, call -> {
             throw CommandError.unknownSubcommand(name, call.args()[1]);

@@ -70,7 +70,7 @@ final class HyperLogLogCommands {
         call.reply().integer(changes > 0 ? 1 : 0);
     }
 
-    /** Counting one stores the estimate with it, which replicas have to learn. */
+    /** PFCOUNT. For a single key it caches the estimate in the value, which is a change that must be replicated. */
     private void count(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > 2) {
@@ -90,7 +90,7 @@ final class HyperLogLogCommands {
         call.reply().integer(cardinality);
     }
 
-    /** Puts the registers of all keys of a call together; answers whether one of them is dense. */
+    /** Merges the registers of all keys of the call into the array. Returns whether any key uses the dense encoding. */
     private boolean raiseAll(CommandCall call, byte[] registers) {
         byte[][] args = call.args();
         boolean dense = false;

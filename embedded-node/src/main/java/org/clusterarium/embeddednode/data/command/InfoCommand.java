@@ -69,7 +69,7 @@ public final class InfoCommand {
         return sections;
     }
 
-    /** As bytesToHuman of server.c. */
+    /** Formats a size such as {@code 1.50M} (bytesToHuman, server.c). */
     static String human(long bytes) {
         String[] units = {"K", "M", "G", "T"};
         double value = bytes;

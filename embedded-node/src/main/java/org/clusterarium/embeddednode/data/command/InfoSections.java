@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.core.NodeStats.Count;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.clusterarium.embeddednode.resp.DoubleText;
 
-/** What every kind of server tells in INFO, and the choice of sections (genRedisInfoString, server.c). */
+/** The INFO sections shared by data nodes and Sentinels, and the selection of sections (genRedisInfoString, server.c). */
 public final class InfoSections {
     private static final long MICROS_PER_SECOND = 1_000_000;
     /** How often a driver sends a tick. The directive {@code hz} does not change that. */
@@ -40,9 +40,9 @@ public final class InfoSections {
     }
 
     /**
-     * The sections that a call asks for.
+     * The INFO text with the sections that the arguments ask for.
      *
-     * @param sections what writes each, by name, in their order
+     * @param sections the writer of each section by name, in output order
      */
     public static String text(byte[][] args, Map<String, Consumer<StringBuilder>> sections) {
         Set<String> wanted = new TreeSet<>();
@@ -74,13 +74,13 @@ public final class InfoSections {
         text.append(name).append(':').append(value).append("\r\n");
     }
 
-    /** A size, and the same for people. */
+    /** Appends a size field and its {@code _human} variant. */
     public static void bytes(StringBuilder text, String name, long bytes) {
         field(text, name, bytes);
         field(text, name + "_human", InfoCommand.human(bytes));
     }
 
-    /** Counters of things that this node never does, such as forks. The names are separated by spaces. */
+    /** Appends the value 0 for counters of things that this node never does, such as forks. The names are separated by spaces. */
     static void never(StringBuilder text, String names) {
         Arrays.stream(names.split(" ")).forEach(name -> field(text, name, 0));
     }
@@ -95,7 +95,7 @@ public final class InfoSections {
             field(text, "valkey_version", version.version());
             field(text, "valkey_release_stage", "ga");
         }
-        // as redis-server that was not built from git
+        // as a redis-server that was not built from git reports it
         field(text, "redis_git_sha1", "00000000");
         never(text, "redis_git_dirty");
         field(text, "clusterarium_version", HostFacts.VERSION);

@@ -12,11 +12,11 @@ import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.jspecify.annotations.Nullable;
 
-/** COMMAND: the command table about itself (commandCommand, server.c). */
+/** COMMAND and its sub-commands, which describe the command table (commandCommand, server.c). */
 public final class IntrospectionCommands {
     private @Nullable CommandTable table;
 
-    /** Gives the table that holds these very rows. */
+    /** Sets the command table. It is built after this object, because it contains these commands too. */
     public void table(CommandTable commands) {
         table = commands;
     }

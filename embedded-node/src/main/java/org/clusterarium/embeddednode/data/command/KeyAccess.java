@@ -3,8 +3,8 @@ package org.clusterarium.embeddednode.data.command;
 import java.util.List;
 
 /**
- * What a call does to the keys it names: reads their content, changes it, both, or neither, as EXISTS and the sub-commands of OBJECT, which need
- * no permission but that the user may name the key. The first key of a command has its first key specification, the others have its last.
+ * Determines whether a call reads a key's content, writes it, or both, for ACL checks. EXISTS and OBJECT do neither: the user only needs a pattern that matches the
+ * key. A command's first key uses its first key specification; all other keys use the last.
  */
 public final class KeyAccess {
     /** The content of the key goes into the reply or to another key. */
@@ -36,7 +36,7 @@ public final class KeyAccess {
         return access;
     }
 
-    /** What COMMAND GETKEYSANDFLAGS tells about one key of a call; parameters as {@link #of}. */
+    /** The flags that COMMAND GETKEYSANDFLAGS reports for one key of a call; parameters as in {@link #of}. */
     static List<String> flags(Command command, byte[][] args, int index) {
         List<KeySpecification> known = command.keySpecifications();
         KeySpecification first = known.get(0);
@@ -49,7 +49,7 @@ public final class KeyAccess {
         return index == 0 || last.isIncomplete() ? first.flags() : last.flags();
     }
 
-    /** SET … GET (setGetKeys, db.c). */
+    /** Whether a SET has the GET option (setGetKeys, db.c). */
     private static boolean answersOldValue(byte[][] args) {
         for (int at = 3; at < args.length; at++) {
             if (Arguments.is(args[at], "get")) {
@@ -59,7 +59,7 @@ public final class KeyAccess {
         return false;
     }
 
-    /** BITFIELD with nothing but GET; what cannot be understood counts as a write (bitfieldGetKeys, db.c). */
+    /** Whether a BITFIELD has only GET operations; invalid arguments count as a write (bitfieldGetKeys, db.c). */
     private static boolean onlyReads(byte[][] args) {
         int at = 2;
         while (at < args.length) {

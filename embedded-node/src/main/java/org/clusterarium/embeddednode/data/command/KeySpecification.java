@@ -6,12 +6,12 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where keys of a command are and what happens to them (keySpec, server.h; addReplyCommandKeySpecs, server.c).
+ * Where a command's keys are and how it accesses them (keySpec, server.h; addReplyCommandKeySpecs, server.c).
  *
- * @param flags as COMMAND INFO names them, e.g. {@code RW access delete}
- * @param notes what COMMAND INFO adds, null for nothing
- * @param begin where the search begins: an index, {@code WORD:from} or {@code ?}; null for the place the row of the table has
- * @param find {@code last,step,limit}, {@code #index of the number,first key,step} or {@code ?}; empty where begin is null
+ * @param flags as in COMMAND INFO, e.g. {@code RW access delete}
+ * @param notes the notes in COMMAND INFO; null for none
+ * @param begin where the search begins: an index, {@code WORD:from} or {@code ?}; null to use the key positions of the command table
+ * @param find {@code lastkey,keystep,limit}, {@code #keynumidx,firstkey,keystep} or {@code ?}; empty if begin is null
  */
 record KeySpecification(
         List<String> flags,
@@ -35,12 +35,12 @@ record KeySpecification(
         return new KeySpecification(List.of(use.substring(0, at).trim().split(" ")), notes, place[0], place[1]);
     }
 
-    /** Whether they are channels, which belong to a slot as keys do. */
+    /** Whether the arguments are shard channels, which hash to a slot as keys do. */
     boolean isNotKey() {
         return flags.contains("not_key");
     }
 
-    /** Whether it may miss keys, so that redis-server asks the code of the command, which tells the flags of the first. */
+    /** Whether this specification may miss keys. redis-server then calls the command's own key finder, which reports the first specification's flags. */
     boolean isIncomplete() {
         return flags.contains("incomplete");
     }

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 
 /** Key specifications of the commands of redis-server 7.0 and of those that came later (commands/*.json, key_specs): what they do to which of their keys. */
 final class KeySpecifications {
-    /** Specifications as {@link KeySpecification#of} reads them, then names of the commands that have just these. */
+    /** Lines of the form {@code spec; spec … = command command …}, with specifications in the syntax of {@link KeySpecification#of}. */
     private static final List<String> GROUPS = List.of(
             "OW insert = msetnx setnx",
             "OW update = mset psetex restore restore-asking setex",
@@ -92,7 +92,7 @@ final class KeySpecifications {
         return Map.copyOf(found);
     }
 
-    /** None for a command without keys; the worst that its flags allow for one that redis-server does not have. */
+    /** A command's key specifications; empty if it has no keys. A command missing from the list gets the widest access that its flags allow. */
     static List<KeySpecification> of(CommandSpec row) {
         if (row.keys().first() == 0 && row.keys().finder() == null) {
             return List.of();

@@ -6,7 +6,7 @@ import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 
-/** Publishes what happens to keys, as {@code notify-keyspace-events} asks (notify.c), and tells {@link Tracking}. */
+/** Publishes keyspace notifications as configured by {@code notify-keyspace-events} (notify.c), and reports changed keys to {@link Tracking}. */
 public final class KeyspaceEvents implements Databases.EventListener {
     private final NodeConfig config;
     private final PubSub pubsub;
@@ -18,7 +18,7 @@ public final class KeyspaceEvents implements Databases.EventListener {
         this.tracking = tracking;
     }
 
-    /** Whether an event can have any effect. */
+    /** Whether client tracking or keyspace notifications are on. */
     public boolean isWanted() {
         return tracking.isOn() || !config.get(Directives.NOTIFY_KEYSPACE_EVENTS).isEmpty();
     }

@@ -34,7 +34,7 @@ final class LatencyHistogram {
         return ((subBuckets + bucket % subBuckets + 1) << (LOWEST_POWER - SUB_BITS + (bucket >> SUB_BITS))) - 1;
     }
 
-    /** As LATENCY HISTOGRAM: for powers of two in microseconds, how many calls were faster. */
+    /** Writes the reply of LATENCY HISTOGRAM: the cumulative number of calls below each power of two, in microseconds. */
     void write(ReplyWriter reply) {
         Map<Long, Long> faster = new TreeMap<>();
         long seen = 0;

@@ -46,7 +46,7 @@ public final class LatencyMonitor {
                 command("latency|doctor", call -> call.reply().verbatim(report())));
     }
 
-    /** A command took that long. In virtual time it takes none, and is not counted. */
+    /** Records a command's duration. In virtual time the duration is 0 and is not recorded. */
     public void executed(Command command, long nanos) {
         if (nanos > 0 && node.config().get(Directives.LATENCY_TRACKING)) {
             command.countLatency(nanos);
@@ -58,7 +58,7 @@ public final class LatencyMonitor {
         }
     }
 
-    /** A second has one sample, its worst. */
+    /** Adds a sample, keeping only the highest latency of each second. */
     private void add(String name, long millis) {
         Event event = events.computeIfAbsent(name, any -> new Event());
         long second = node.nowMillis() / 1000;

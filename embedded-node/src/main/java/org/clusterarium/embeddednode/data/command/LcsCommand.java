@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** LCS: what two strings have in common, in order (lcsCommand, t_string.c). */
+/** LCS: the longest common subsequence of two strings (lcsCommand, t_string.c). */
 final class LcsCommand {
     private static final int CELL_BYTES = 4;
 
@@ -22,7 +22,7 @@ final class LcsCommand {
         return List.of(command("lcs", LcsCommand::lcs));
     }
 
-    /** What is wanted besides the common string itself. */
+    /** The options LEN, IDX, MINMATCHLEN and WITHMATCHLEN. */
     private record Options(boolean length, boolean index, long leastMatch, boolean matchLengths) {
         static Options of(byte[][] args) {
             boolean length = false;
@@ -49,7 +49,7 @@ final class LcsCommand {
         }
     }
 
-    /** Equal pieces of both strings that begin there. */
+    /** A run of equal bytes: its start in the first and in the second string, and its length. */
     private record Match(int first, int second, int length) {}
 
     private static void lcs(CommandCall call) {
@@ -86,7 +86,7 @@ final class LcsCommand {
         throw new CommandError("ERR The specified keys must contain string values");
     }
 
-    /** The length in common of each two beginnings. */
+    /** The dynamic programming table: the LCS length for each pair of prefixes. */
     private static int[][] lengths(byte[] a, byte[] b) {
         int[][] lengths = new int[a.length + 1][b.length + 1];
         for (int i = 1; i <= a.length; i++) {

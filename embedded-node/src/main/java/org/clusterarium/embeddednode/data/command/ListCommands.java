@@ -187,11 +187,11 @@ final class ListCommands {
     }
 
     /**
-     * What to look for.
+     * The options of LPOS.
      *
-     * @param rank which match is the first, negative from the end
-     * @param count most matches, 0 for all, -1 for one
-     * @param longest most elements to compare, 0 for all
+     * @param rank which match to return first; negative searches from the end
+     * @param count the maximum number of matches; 0 for all, -1 for one
+     * @param longest the maximum number of elements to compare; 0 for all
      */
     private record Search(long rank, long count, long longest) {}
 

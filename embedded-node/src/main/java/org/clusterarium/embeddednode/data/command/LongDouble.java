@@ -6,8 +6,8 @@ import java.math.RoundingMode;
 import org.clusterarium.embeddednode.resp.DoubleText;
 
 /**
- * Numbers with the 64-bit mantissa of C's long double on x86-64, in which redis-server counts floats, so that sums have the same digits
- * (incrbyfloatCommand of t_string.c, string2ld and ld2string of util.c).
+ * Emulates C's long double on x86-64 (64-bit mantissa), so that float increments give the same digits as redis-server (incrbyfloatCommand in t_string.c, string2ld
+ * and ld2string in util.c).
  */
 final class LongDouble {
     private static final int MANTISSA_BITS = 64;
@@ -18,7 +18,7 @@ final class LongDouble {
 
     private LongDouble() {}
 
-    /** The number nearest to a text; an error reply for what is not a finite number. */
+    /** Parses text to the nearest long double; fails with an error reply unless it is a finite number. */
     static BigDecimal parse(String text) {
         if (text.isEmpty() || text.length() > LONGEST_TEXT) {
             throw invalid();

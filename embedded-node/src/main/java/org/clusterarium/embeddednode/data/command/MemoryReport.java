@@ -16,7 +16,7 @@ final class MemoryReport {
     /** Decoder, reply buffer and socket of a client without traffic. */
     private static final int CLIENT_BYTES = 2048;
 
-    /** Bytes by their use. */
+    /** Used memory in bytes, by category. */
     private record Use(long dataset, long backlog, long clients, long replicas) {
         long total() {
             return dataset + overhead();

@@ -14,8 +14,8 @@ import org.clusterarium.embeddednode.data.keyspace.Database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * MIGRATE (cluster.c). redis-server stands still until the other server has answered. Here all clients are held for that time, so that no
- * key changes on its way, while timers, bus and replication go on; a transaction goes on behind it when the answer is there.
+ * MIGRATE (cluster.c). redis-server blocks until the target has replied. This node holds all clients instead, so no key changes in transit, while timers, cluster
+ * bus and replication keep running. A transaction that contains MIGRATE continues after the reply.
  */
 public final class MigrateCommand {
     private final NodeEnvironment node;
@@ -23,14 +23,18 @@ public final class MigrateCommand {
     private final PeerConnections connections;
     private @Nullable RunningMigrate running;
 
-    /** @param transactions goes on with the transaction of a client whose MIGRATE is over; true when it waits for another one */
+    /**
+     * Creates the command.
+     *
+     * @param transactions resumes a client's transaction after its MIGRATE; returns true if it then waits for another MIGRATE
+     */
     public MigrateCommand(NodeEnvironment node, Predicate<Client> transactions) {
         this.node = node;
         this.transactions = transactions;
         this.connections = new PeerConnections(node);
     }
 
-    /** Its line of INFO stats. */
+    /** Appends {@code migrate_cached_sockets} to INFO stats. */
     public void info(StringBuilder text) {
         InfoSections.field(text, "migrate_cached_sockets", connections.size());
     }

@@ -5,10 +5,9 @@ import java.util.List;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 
 /**
- * {@code MIGRATE host port key|"" db timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password] [KEYS key …]}, as asked for
- * (migrateCommand, cluster.c).
+ * {@code MIGRATE host port key|"" db timeout [COPY] [REPLACE] [AUTH password | AUTH2 user password] [KEYS key …]}, parsed (migrateCommand, cluster.c).
  *
- * @param timeoutMillis how long the other side may be silent
+ * @param timeoutMillis how long the target may send nothing
  * @param auth the AUTH command to send first, empty for none
  */
 record MigrateRequest(
@@ -17,7 +16,7 @@ record MigrateRequest(
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
     private static final int MAX_PORT = 65535;
 
-    /** Where to: server and database. */
+    /** The target server and database. */
     record Target(String host, int port, long db) {
         String name() {
             return host + ":" + port;
@@ -63,7 +62,7 @@ record MigrateRequest(
         return List.of(args[3]);
     }
 
-    /** Position of the word KEYS, or the number of arguments; a password may be that word. */
+    /** The index of the option KEYS, or the number of arguments if it is missing. Skips passwords, which could be the word "keys". */
     private static int keysWord(byte[][] args) {
         for (int at = OPTIONS_FROM; at < args.length; at++) {
             if (Arguments.is(args[at], "keys")) {

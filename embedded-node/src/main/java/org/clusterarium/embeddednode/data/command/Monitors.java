@@ -13,7 +13,7 @@ import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 
-/** Clients that sent MONITOR see every command that runs, but administration (replicationFeedMonitors, replication.c). */
+/** MONITOR: sends every executed command, except admin commands, to the monitoring clients (replicationFeedMonitors, replication.c). */
 public final class Monitors {
     private final ServerEnvironment node;
     private final Map<Long, Client> monitors = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ public final class Monitors {
         }
     }
 
-    /** RESET, or the connection is gone. */
+    /** Stops monitoring for a client that sent RESET or disconnected. */
     public void forget(Client client) {
         client.isMonitor = false;
         monitors.remove(client.id());
@@ -48,7 +48,7 @@ public final class Monitors {
         return monitors.isEmpty();
     }
 
-    /** A command runs. */
+    /** Sends an executed command to all monitors, with secrets redacted. */
     public void executed(Client client, int db, Command command, byte[][] args) {
         CommandSpec spec = command.spec();
         if ((spec.is(CommandFlag.SKIP_MONITOR) && !command.runsScript) || spec.is(CommandFlag.ADMIN)) {

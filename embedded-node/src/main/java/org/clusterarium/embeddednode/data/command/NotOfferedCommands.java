@@ -10,8 +10,8 @@ import org.clusterarium.embeddednode.core.CommandFlag;
 import org.clusterarium.embeddednode.core.CommandSpec;
 
 /**
- * Commands of redis-server 7.0, and of the newer servers where the node answers as one, that this node knows by name only. They are refused clearly, COMMAND does not list them, and rules of ACL users may
- * name them, so that users come over from a redis-server with their rules as they are.
+ * Stubs for the commands of the emulated server version (redis-server 7.0 or newer) that this node does not implement. They reply with a clear error, and COMMAND
+ * does not list them. ACL rules may name them, so users can be copied from a redis-server unchanged.
  */
 public final class NotOfferedCommands {
     /** Group, then names with their flags: w write, r readonly, f fast, a admin, n noscript, b blocking. */
@@ -41,7 +41,7 @@ public final class NotOfferedCommands {
 
     private NotOfferedCommands() {}
 
-    /** Rows for those of a server that are not among the given rows. */
+    /** Stubs for the listed commands of that server version that are not among the implemented ones. */
     public static List<CommandSpec> besides(List<CommandSpec> offered, ServerVersion version) {
         Set<String> known = new TreeSet<>();
         offered.forEach(row -> known.add(row.name()));
@@ -82,7 +82,7 @@ public final class NotOfferedCommands {
         });
     }
 
-    /** What a client is told. */
+    /** The error reply for an unsupported command. */
     public static String refusal(String name) {
         return name.startsWith("cluster|")
                 ? DisabledClusterCommands.REFUSAL

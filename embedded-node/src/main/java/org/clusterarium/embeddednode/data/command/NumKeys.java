@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.clusterarium.embeddednode.core.CommandSpec;
 
-/** Keys after their number: {@code numkeys key [key …]} (genericGetKeys, db.c). */
+/** Finds the keys of commands of the form {@code numkeys key [key …]} (genericGetKeys, db.c). */
 public final class NumKeys {
     private NumKeys() {}
 
-    /** Finds the keys of calls whose number of keys is at that place. */
+    /** A key finder for commands that have numkeys at the given index. */
     public static CommandSpec.KeyFinder at(int place) {
         return args -> new ArrayList<>(found(args, place));
     }
@@ -36,7 +36,7 @@ public final class NumKeys {
                 : Arrays.asList(args).subList(place + 1, place + 1 + (int) count);
     }
 
-    /** The keys after their number, which must be 1 or more. More keys than arguments is an error reply with that line. */
+    /** The keys after numkeys, which must be at least 1. Fails with the given error if numkeys exceeds the remaining arguments. */
     static List<byte[]> read(byte[][] args, int place, String tooMany) {
         long count = Arguments.atLeast(args[place], 1, "ERR numkeys should be greater than 0");
         refuseIf(count > args.length - place - 1, tooMany);

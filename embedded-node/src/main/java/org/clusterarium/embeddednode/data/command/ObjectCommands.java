@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.data.keyspace.Entry;
 
-/** OBJECT and MEMORY: how values are kept (object.c). */
+/** OBJECT and MEMORY USAGE, which report how a value is stored (object.c). */
 final class ObjectCommands {
     private static final long MILLIS_PER_SECOND = 1000;
 

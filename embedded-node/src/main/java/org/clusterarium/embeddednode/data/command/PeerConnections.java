@@ -9,21 +9,21 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to servers that keys are sent to, kept for a while ({@code migrateGetSocket}, cluster.c). */
+/** A cache of the connections to MIGRATE targets ({@code migrateGetSocket}, cluster.c). */
 final class PeerConnections {
     private static final int MAX = 64;
     private static final long REST_MILLIS = 10_000;
 
     private final NodeEnvironment node;
     private final Map<String, Peer> peers = new LinkedHashMap<>();
-    /** Numbers of links are used once in a node: these begin far above those of the bus and of the master link. */
+    /** Link ids must be unique within a node, so these start far above those of the cluster bus and the master link. */
     private long lastLink = 1L << 44;
 
     PeerConnections(NodeEnvironment node) {
         this.node = node;
     }
 
-    /** A connection. */
+    /** A connection to one target. */
     static final class Peer {
         final long link;
         final String name;
@@ -65,7 +65,7 @@ final class PeerConnections {
         }
     }
 
-    /** The other side closed it. */
+    /** Forgets a connection that the target has closed. */
     void lost(long link) {
         peers.values().removeIf(peer -> peer.link == link);
     }
@@ -80,7 +80,7 @@ final class PeerConnections {
         return null;
     }
 
-    /** Closes connections that have rested, but not the one in use. */
+    /** Closes connections that have been idle for over 10 seconds, except the one in use. */
     void closeRested(@Nullable Peer inUse) {
         List<Peer> rested = new ArrayList<>();
         for (Peer peer : peers.values()) {

@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.clusterarium.embeddednode.data.keyspace.ValueType;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that take elements from one end of a list or a sorted set, at once or when there are some (t_list.c, t_zset.c). */
+/** Blocking and non-blocking commands that pop from one end of a list or sorted set (t_list.c, t_zset.c). */
 final class PopCommands {
     private static final byte[] LMOVE = Arguments.bytes("LMOVE");
     private static final byte[] RPOPLPUSH = Arguments.bytes("RPOPLPUSH");
@@ -109,7 +109,7 @@ final class PopCommands {
     }
 
     /**
-     * Takes elements, which must be there, and answers them.
+     * Pops {@code count} elements, which must exist, and writes them to the reply.
      *
      * @param nested whether each member of a sorted set is an array with its score
      */

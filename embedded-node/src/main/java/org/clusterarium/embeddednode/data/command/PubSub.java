@@ -53,17 +53,17 @@ public final class PubSub {
         };
     }
 
-    /** Channels with subscribers here. */
+    /** The number of channels with subscribers on this node. */
     public int channelCount() {
         return channels.names().size();
     }
 
-    /** Patterns with subscribers here. */
+    /** The number of patterns with subscribers on this node. */
     public int patternCount() {
         return patterns.names().size();
     }
 
-    /** Sharded channels with subscribers here. */
+    /** The number of sharded channels with subscribers on this node. */
     public int shardedChannelCount() {
         return sharded.names().size();
     }
@@ -80,7 +80,7 @@ public final class PubSub {
         tell(client, kind, kind.unsubscribe, name);
     }
 
-    /** Answers even when there is nothing to end: with the null in place of a name. */
+    /** Ends all of a client's subscriptions of one kind. If it has none, it still gets a reply, with null as the name. */
     void unsubscribeAll(Client client, Kind kind) {
         List<byte[]> names = of(kind).of(client);
         names.forEach(name -> unsubscribe(client, kind, name));
@@ -120,7 +120,7 @@ public final class PubSub {
         return names;
     }
 
-    /** Forgets a client without telling it: RESET, or the connection is gone. */
+    /** Removes a client's subscriptions without a reply, after RESET or a disconnect. */
     public void forget(Client client) {
         for (Kind kind : client.isSubscriber() ? Kind.values() : new Kind[0]) {
             of(kind).of(client).forEach(name -> of(kind).remove(client, name));
@@ -128,12 +128,12 @@ public final class PubSub {
         count(client);
     }
 
-    /** Gives a message to the subscribers of this node; answers how many got it. */
+    /** Sends a message to the subscribers on this node. Returns the number of receivers. */
     public int deliver(byte[] channel, byte[] message, boolean onlySharded) {
         return deliver(channel, message, onlySharded, this::send);
     }
 
-    /** As {@link #deliver}, for an event in the middle of a command, whose reply must not be torn. */
+    /** As {@link #deliver}, for an event raised during a command: the message is never inserted into an unfinished reply. */
     void announce(byte[] channel, byte[] message) {
         deliver(channel, message, false, node.clients()::push);
     }
@@ -170,7 +170,7 @@ public final class PubSub {
         node.clients().flushLater(client);
     }
 
-    /** A message in the two protocols, written once for all receivers. */
+    /** Caches a message's RESP2 and RESP3 encodings, so that each is built once for all receivers. */
     private static final class Frames {
         private final byte[][] byProtocol = new byte[2][];
 
@@ -211,7 +211,7 @@ public final class PubSub {
         }
     }
 
-    /** Who subscribed to which names of one kind: channels, patterns or sharded channels. */
+    /** The subscriptions of one kind (channels, patterns or sharded channels), indexed by name and by client. */
     static final class Subscriptions {
         private final Map<byte[], Map<Long, Client>> byName = new TreeMap<>(Arrays::compareUnsigned);
         private final Map<Long, Set<byte[]>> byClient = new TreeMap<>();

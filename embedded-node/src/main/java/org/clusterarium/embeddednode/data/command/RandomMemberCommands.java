@@ -72,7 +72,7 @@ final class RandomMemberCommands {
                 (set, count) -> chosen(set, count).forEach(reply::bulk));
     }
 
-    /** All members come in descending order, as from redis-server. Fewer come with ascending ranks. */
+    /** ZRANDMEMBER. If the count covers the whole set, members come in descending order, as from redis-server; otherwise in ascending order. */
     private void ofSortedSet(CommandCall call) {
         Consumer<ScoredMember> write = member -> ScoreReplies.member(call.reply(), member, call.args().length > 3);
         pick(
@@ -90,11 +90,11 @@ final class RandomMemberCommands {
     }
 
     /**
-     * Answers {@code key [count [option]]}. A negative count allows repeats.
+     * Handles the arguments {@code key [count [option]]}. A negative count allows repeats.
      *
-     * @param option the word that asks for values or scores too
-     * @param one writes any member
-     * @param several writes that many different members
+     * @param option the keyword that asks for values or scores too
+     * @param one writes one random member
+     * @param several writes the given number of distinct members
      */
     private static <T extends CollectionValue> void pick(
             CommandCall call, Class<T> type, String option, Consumer<T> one, ObjIntConsumer<T> several) {
@@ -123,7 +123,7 @@ final class RandomMemberCommands {
         }
     }
 
-    /** With the option, twice the count must be a 64-bit integer. */
+    /** Parses the count. With WITHVALUES or WITHSCORES, twice the count must fit into 64 bits. */
     private static long count(byte[][] args, String option) {
         long count = Arguments.integer(args[2]);
         refuseIf(
@@ -136,7 +136,7 @@ final class RandomMemberCommands {
         return count;
     }
 
-    /** Chooses {@code count <= size} different places below the size, ascending (Vitter's selection sampling). */
+    /** Chooses {@code count <= size} distinct indexes below the size, in ascending order (Vitter's selection sampling). */
     private static void distinct(NodeRandom random, int size, int count, IntConsumer chosen) {
         int left = count;
         for (int at = 0; left > 0; at++) {

@@ -14,19 +14,19 @@ final class RangeOptions {
     private long limit = -1;
 
     /**
-     * Members of one direction.
+     * Consecutive members to visit, in ascending or descending order.
      *
-     * @param from rank of the first one
-     * @param count how many
+     * @param from the rank of the first member
+     * @param count the number of members
      */
     record Walk(int from, int count, boolean descending) {}
 
     /**
-     * Options of a command.
+     * Creates the options of one command.
      *
-     * @param kind how the bounds are read, null to let the caller say
-     * @param descending the direction, null to let the caller say
-     * @param scoresAllowed whether WITHSCORES is an option
+     * @param kind how the bounds are parsed; null if BYSCORE or BYLEX decides
+     * @param descending the direction; null if REV decides
+     * @param scoresAllowed whether WITHSCORES is allowed
      */
     RangeOptions(SortedSetRange.@Nullable Kind kind, @Nullable Boolean descending, boolean scoresAllowed) {
         this.kind = kind;
@@ -34,7 +34,7 @@ final class RangeOptions {
         this.scoresAllowed = scoresAllowed;
     }
 
-    /** Reads bounds, which begin at that place, and options; an error reply when they are bad. */
+    /** Parses the two bounds at the given index and the options after them; fails with an error reply if they are invalid. */
     SortedSetRange read(byte[][] args, int place) {
         for (int at = place + 2; at < args.length; at++) {
             if (Arguments.is(args[at], "limit") && at + 2 < args.length) {
@@ -83,9 +83,9 @@ final class RangeOptions {
     }
 
     /**
-     * The members of a range that direction and limit leave. Ranks of ZRANGE REV count from the end.
+     * Applies direction and LIMIT to a range. The ranks of ZRANGE REV count from the end.
      *
-     * @param ranks what {@link #read} means in a set
+     * @param ranks the ranks that the range from {@link #read} covers in the set
      */
     Walk walk(SortedSetRange.Ranks ranks, int size) {
         int all = ranks.count();

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directive;
 import org.clusterarium.model.deployment.SecretParameters;
 
-/** Arguments without the secrets among them, for SLOWLOG and MONITOR (redactClientCommandArgument, networking.c). */
+/** Redacts secrets in command arguments, for SLOWLOG and MONITOR (redactClientCommandArgument, networking.c). */
 public final class Redaction {
     private static final byte[] REDACTED = Arguments.bytes("(redacted)");
 

@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 import org.jspecify.annotations.Nullable;
 
-/** One MIGRATE on its way: what is sent, which reply is due, what it means for the keys here. */
+/** One MIGRATE in progress: sends the RESTORE commands, reads the replies and deletes the keys that have moved. */
 final class RunningMigrate {
     private static final byte[] REPLACE = Arguments.bytes("REPLACE");
     private static final byte[] DEL = Arguments.bytes("DEL");
@@ -28,7 +28,7 @@ final class RunningMigrate {
     private final Database source;
     private final MigrateRequest request;
     private final List<byte[]> keys;
-    /** Keys that the other side has taken. */
+    /** The keys that the target has accepted. */
     private final List<byte[]> taken = new ArrayList<>();
 
     private PeerConnections.Peer peer;
@@ -40,7 +40,7 @@ final class RunningMigrate {
     private boolean refusedBeforeKeys;
     private @Nullable String error;
 
-    /** Begins; the keys exist. */
+    /** Starts a migration of keys that all exist. */
     RunningMigrate(
             NodeEnvironment node,
             PeerConnections connections,
@@ -104,7 +104,7 @@ final class RunningMigrate {
                 : new byte[][] {restore, key, Arguments.bytes(ttl), payload};
     }
 
-    /** True when the last reply is there. */
+    /** Processes bytes from the target. Returns true when the migration is over. */
     boolean received(byte[] bytes) {
         heardMillis = node.nowMillis();
         try {
@@ -133,7 +133,7 @@ final class RunningMigrate {
         }
     }
 
-    /** The connection is gone. One new try is allowed when nothing has come back; true when that is not so and it is over. */
+    /** Handles a lost connection: retries once if no reply has arrived yet. Returns true if the migration is over instead. */
     boolean lost(String reason) {
         connections.close(peer);
         node.log(LogLevel.WARNING, "MIGRATE to " + peer.name + ": " + reason);
@@ -150,7 +150,7 @@ final class RunningMigrate {
         return true;
     }
 
-    /** True when the other side was silent for too long; that is never tried again. */
+    /** Whether the target has sent nothing for longer than the timeout. If so, closes the connection; there is no retry. */
     boolean timedOut() {
         if (node.nowMillis() - heardMillis <= request.timeoutMillis()) {
             return false;
@@ -164,7 +164,7 @@ final class RunningMigrate {
         return true;
     }
 
-    /** Deletes what has moved, tells replicas and files, answers the client. */
+    /** Deletes the moved keys, propagates the deletion to replicas and the AOF, and replies to the client. */
     void finish() {
         if (!request.copy() && !taken.isEmpty()) {
             if (node.replication().isReplica()) {
@@ -194,7 +194,7 @@ final class RunningMigrate {
         }
     }
 
-    /** Cuts what another server answers into lines; AUTH, SELECT and RESTORE are answered by one line each. */
+    /** Splits the target's replies into lines; AUTH, SELECT and RESTORE each reply with one line. */
     private static final class PeerReplies {
         private static final int LONGEST_LINE = 64 * 1024;
 

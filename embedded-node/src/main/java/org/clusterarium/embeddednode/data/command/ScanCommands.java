@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** SCAN, HSCAN, SSCAN and ZSCAN (scanGenericCommand, db.c). */
 final class ScanCommands {
-    /** How many empty places a call may visit for each element that it should find. */
+    /** How many empty buckets a call may visit for each element that COUNT asks for. */
     private static final long EMPTY_PLACES = 10;
 
     private ScanCommands() {}
@@ -80,7 +80,11 @@ final class ScanCommands {
                 }));
     }
 
-    /** @param step visits one place of the value and answers the next cursor */
+    /**
+     * Runs HSCAN, SSCAN or ZSCAN.
+     *
+     * @param step visits one bucket of the value and returns the next cursor
+     */
     private static <T extends Value> void members(CommandCall call, Class<T> type, ToLongBiFunction<T, Scan> step) {
         Scan.cursor(call.args()[2]); // a bad cursor is refused before the key is looked up, bad options after it
         T value = TypedValues.read(call, type);
@@ -102,7 +106,7 @@ final class ScanCommands {
         reply.array(found, reply::bulk);
     }
 
-    /** One call: {@code cursor [MATCH pattern] [COUNT n] [TYPE t]}, and what it has found. */
+    /** The arguments of one scan call, {@code cursor [MATCH pattern] [COUNT n] [TYPE t]}, and its results. */
     private static final class Scan {
         private static final int DEFAULT_COUNT = 10;
 

@@ -8,13 +8,13 @@ import org.clusterarium.embeddednode.data.keyspace.SetValue;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
-/** A sorted set, a set, whose members have the score 1, or nothing, with a weight (zsetopsrc, t_zset.c). */
+/** A weighted input of ZUNION, ZINTER or ZDIFF: a sorted set, a set (all scores 1) or a missing key (zsetopsrc, t_zset.c). */
 final class ScoreSource {
     private final @Nullable SortedSetValue sorted;
     private final @Nullable SetValue plain;
     private double weight = 1;
 
-    /** Takes members; false ends the walk. */
+    /** Receives members with their scores; returns false to stop the iteration. */
     @FunctionalInterface
     interface Visitor {
         boolean visit(byte[] member, double score);
@@ -54,7 +54,7 @@ final class ScoreSource {
         return plain != null && plain.contains(member) ? 1 : Double.NaN;
     }
 
-    /** A score of this source with its weight; nothing times infinity is 0. */
+    /** The score times this source's weight; 0 times infinity gives 0. */
     double weighted(double score) {
         double weighted = weight * score;
         return Double.isNaN(weighted) ? 0 : weighted;

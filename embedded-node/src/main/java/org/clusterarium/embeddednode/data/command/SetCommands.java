@@ -173,7 +173,7 @@ final class SetCommands {
         call.reply().integer(limit == 0 ? size : Math.min(limit, size));
     }
 
-    /** {@code LIMIT n} from that place on, 0 for none. */
+    /** Parses {@code LIMIT n} from the given index on; 0 if there is no limit. */
     static long limit(byte[][] args, int place) {
         long limit = 0;
         for (int at = place; at < args.length; at += 2) {

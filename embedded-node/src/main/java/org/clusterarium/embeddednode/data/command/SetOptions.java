@@ -50,7 +50,7 @@ final class SetOptions {
         return options;
     }
 
-    /** Takes {@code EX n} and the like, of which the last counts if one is repeated; answers the position of the number. */
+    /** Parses {@code EX n} or a similar option; if it is repeated, the last one wins. Returns the index of the number. */
     private int expiryAt(byte[][] args, int at) {
         ExpiryTime wanted = ExpiryTime.named(args[at]);
         boolean another = unit != null && !unit.equals(wanted);

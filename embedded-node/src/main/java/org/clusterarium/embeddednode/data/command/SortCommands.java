@@ -36,10 +36,10 @@ final class SortCommands {
     }
 
     /**
-     * An element with what it is sorted by.
+     * An element with its sort key.
      *
-     * @param weight number, 0 when there is none
-     * @param text null when the key of the pattern is missing
+     * @param weight the numeric sort key; 0 if there is none
+     * @param text the sort key as text; null if the key that BY names is missing
      */
     private record Item(byte[] element, double weight, byte @Nullable [] text) {}
 

@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a SORT, in the order in which redis-server complains about them (sortCommandGeneric, sort.c). */
+/** The parsed options of SORT. They are checked in redis-server's order (sortCommandGeneric, sort.c). */
 final class SortRequest {
     private final NodeEnvironment node;
     private final CommandCall call;
@@ -15,7 +15,7 @@ final class SortRequest {
     boolean descending;
     boolean alphabetically;
     long offset;
-    /** How many at most; negative: all. */
+    /** The count of LIMIT; negative for all elements. */
     long count = -1;
 
     byte @Nullable [] by;
@@ -68,7 +68,7 @@ final class SortRequest {
         }
     }
 
-    /** Keys made from elements: where they are and who may read them is not known before. */
+    /** Refuses BY and GET patterns in cluster mode, and for users who cannot read all keys. The keys that they name are not known in advance. */
     private void checkOtherKeys(String option) {
         if (node.config().get(Directives.CLUSTER_ENABLED)) {
             throw new CommandError("ERR " + option + " option of SORT denied in Cluster mode.");
@@ -87,7 +87,7 @@ final class SortRequest {
         return false;
     }
 
-    /** {@code BY nosort}: the elements come as they are. */
+    /** Whether BY has no star, as in {@code BY nosort}, so that sorting is skipped. */
     boolean keepsOrder() {
         return by != null && !isPattern(by);
     }

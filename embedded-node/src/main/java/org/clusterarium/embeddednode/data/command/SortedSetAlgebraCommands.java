@@ -57,7 +57,7 @@ final class SortedSetAlgebraCommands {
                 call, args[1], result(call, operation, sources, options).toSortedSet(true));
     }
 
-    /** Sources as named by a number and keys at that place. */
+    /** The input sets named by {@code numkeys key [key …]} at the given index. */
     private static List<ScoreSource> sources(CommandCall call, int place, String command) {
         byte[][] args = call.args();
         long keys = Arguments.integer(args[place]);
@@ -109,7 +109,7 @@ final class SortedSetAlgebraCommands {
         });
     }
 
-    /** Finds what all sources have, until the visitor answers false. The sources must be sorted by size. */
+    /** Visits the members that all sources contain, until the visitor returns false. The sources must be sorted by size. */
     private static void intersection(List<ScoreSource> sources, AlgebraOptions options, ScoreSource.Visitor visitor) {
         ScoreSource smallest = sources.get(0);
         smallest.forEach((member, score) -> {
@@ -135,7 +135,7 @@ final class SortedSetAlgebraCommands {
         call.reply().integer(count[0]);
     }
 
-    /** {@code [WEIGHTS w [w …]] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]}; puts scores of one member together (zunionInterAggregate, t_zset.c). */
+    /** {@code [WEIGHTS w [w …]] [AGGREGATE SUM|MIN|MAX] [WITHSCORES]}; as an operator, it aggregates two scores of a member (zunionInterAggregate, t_zset.c). */
     static final class AlgebraOptions implements DoubleBinaryOperator {
         private static final DoubleBinaryOperator SUM = (first, second) -> {
             double sum = first + second;

@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Commands about single members of a sorted set, and those that count (t_zset.c). */
+/** Sorted set commands that add, remove, look up or count members (t_zset.c). */
 final class SortedSetCommands {
     private static final int NX = 1;
     private static final int XX = 2;
@@ -87,7 +87,11 @@ final class SortedSetCommands {
         return found != null;
     }
 
-    /** @param args those of ZADD; GEOADD makes them from its own */
+    /**
+     * Runs ZADD or ZINCRBY.
+     *
+     * @param args the arguments in ZADD's syntax; GEOADD converts its own to it
+     */
     static void add(CommandCall call, byte[][] args, int given) {
         int options = given;
         int at = 2;
@@ -154,7 +158,7 @@ final class SortedSetCommands {
         return scores;
     }
 
-    /** What became of the members of one call. */
+    /** Applies the score and member pairs of one ZADD and counts the outcomes. */
     private static final class Result {
         private int added;
         private int updated;

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.data.keyspace.ScoreBound;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.clusterarium.embeddednode.resp.DoubleText;
 
-/** Which members of a sorted set a command means: by rank, by score or by name (zslParseRange and zslParseLexRange, t_zset.c). */
+/** A range of sorted set members: by rank, by score or lexicographical (zslParseRange and zslParseLexRange, t_zset.c). */
 interface SortedSetRange {
     /** How the two arguments of a range are read. */
     enum Kind {
@@ -42,13 +42,13 @@ interface SortedSetRange {
 
     /** Ranks {@code from <= rank < to}. */
     record Ranks(int from, int to) {
-        /** How many, 0 for a range that is empty or turned round. */
+        /** The number of ranks; 0 if the range is empty or inverted. */
         int count() {
             return Math.max(0, to - from);
         }
     }
 
-    /** The ranks of the members meant. */
+    /** The ranks that this range covers in the set. */
     Ranks in(SortedSetValue set);
 
     private static SortedSetRange between(ScoreBound min, ScoreBound max) {
@@ -84,7 +84,7 @@ interface SortedSetRange {
         }
     }
 
-    /** The place before or behind a name. */
+    /** A lexicographical bound just before or just after the given member name. */
     private static ScoreBound limit(byte[] argument, boolean behind) {
         if (argument[0] == '-' || argument[0] == '+') {
             boolean all = argument[0] == '+';

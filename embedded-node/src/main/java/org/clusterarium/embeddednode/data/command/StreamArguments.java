@@ -16,14 +16,14 @@ final class StreamArguments {
 
     private StreamArguments() {}
 
-    /** An id that may say {@code *} for its second half, as XADD has it. */
+    /** The id argument of XADD; it is incomplete if its sequence number is {@code *}. */
     record GivenId(StreamId id, boolean whole) {}
 
     private static CommandError invalid() {
         return new CommandError("ERR Invalid stream ID specified as stream command argument");
     }
 
-    /** An id; a missing second half is 0. */
+    /** Parses an id; a missing sequence number is 0. */
     static StreamId id(byte[] argument) {
         StreamId id = idOrNull(argument);
         if (id == null) {
@@ -37,7 +37,7 @@ final class StreamArguments {
         return Arguments.from(args, from).stream().map(StreamArguments::id).toList();
     }
 
-    /** As {@link #id}, null for what is none. */
+    /** As {@link #id}, but returns null for an invalid id. */
     static @Nullable StreamId idOrNull(byte[] argument) {
         String text = text(argument);
         return text.equals("-") || text.equals("+") ? null : parse(text, 0);
@@ -69,7 +69,7 @@ final class StreamArguments {
         return new GivenId(id(argument), true);
     }
 
-    /** The smallest id of an interval; {@code (} leaves the named one out. */
+    /** Parses the start of an interval; the prefix {@code (} makes it exclusive. */
     static StreamId from(byte[] argument) {
         StreamId id = isOpen(argument) ? id(shortened(argument)).next() : idOrEdge(argument, 0);
         if (id == null) {
@@ -78,7 +78,7 @@ final class StreamArguments {
         return id;
     }
 
-    /** The largest id of an interval; a missing second half is the largest, {@code (} leaves the named one out. */
+    /** Parses the end of an interval; the prefix {@code (} makes it exclusive. A missing sequence number is the maximum. */
     static StreamId to(byte[] argument) {
         if (!isOpen(argument)) {
             return idOrEdge(argument, -1);
@@ -103,7 +103,7 @@ final class StreamArguments {
         return Arrays.copyOfRange(argument, 1, argument.length);
     }
 
-    /** As C sees it: ends at a NUL byte. Too long is as good as none. */
+    /** The argument up to the first NUL byte, as in C. More than 127 bytes is an invalid id. */
     private static String text(byte[] argument) {
         if (argument.length > LONGEST_ID) {
             throw invalid();
@@ -120,7 +120,7 @@ final class StreamArguments {
         return millis == null || sequence == null ? null : new StreamId(millis, sequence);
     }
 
-    /** {@code string2ull}: what strtoull takes, but no plain negative number. */
+    /** Parses what strtoull accepts, except plain negative numbers ({@code string2ull}); null if invalid. */
     private static @Nullable Long unsigned(String text) {
         if (!text.isEmpty() && text.length() <= SAFE_DIGITS && isDigits(text)) {
             return Long.parseLong(text);
@@ -148,7 +148,7 @@ final class StreamArguments {
         return true;
     }
 
-    /** Without what isspace says yes to. */
+    /** Strips leading whitespace, as defined by C's isspace. */
     private static String withoutLeadingSpace(String text) {
         int from = 0;
         while (from < text.length()

@@ -61,7 +61,7 @@ final class StreamClaimCommands {
         reply.arrayAt(mark, claiming.claimed);
     }
 
-    /** What XCLAIM is asked for behind the minimum idle time. */
+    /** The arguments of XCLAIM after min-idle-time: the ids and the options. */
     private static final class ClaimOptions {
         private final List<StreamId> ids = new ArrayList<>();
         private long deliveredMillis = -1;
@@ -88,7 +88,7 @@ final class StreamClaimCommands {
             return options;
         }
 
-        /** Takes the option at that place; answers its last position. */
+        /** Parses the option at the index; returns the index of its last argument. */
         private int option(byte[][] args, int at, long nowMillis) {
             boolean more = at + 1 < args.length;
             if (Arguments.is(args[at], "force")) {
@@ -115,7 +115,7 @@ final class StreamClaimCommands {
         }
     }
 
-    /** Claims entries one by one, and tells replicas of each. */
+    /** Claims entries one by one and propagates each claim to replicas. */
     private static final class Claiming {
         private final CommandCall call;
         private final StreamValue stream;
@@ -153,7 +153,7 @@ final class StreamClaimCommands {
             return minIdle > 0 && call.keyspace().nowMillis() - pending.deliveredMillis() < minIdle;
         }
 
-        /** The entry is gone from the stream: it is not pending any longer. */
+        /** Removes a pending entry that has been deleted from the stream. */
         void forget(StreamPending pending) {
             propagate(pending);
             group.acknowledge(pending.id());

@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamPending;
 
-/** What replicas and the AOF get of deliveries to consumers ({@code streamPropagate…}, t_stream.c). */
+/** Builds the commands that propagate consumer group changes to replicas and the AOF ({@code streamPropagate…}, t_stream.c). */
 final class StreamPropagation {
     private static final byte[] XCLAIM = Arguments.bytes("XCLAIM");
     private static final byte[] XGROUP = Arguments.bytes("XGROUP");
@@ -20,7 +20,7 @@ final class StreamPropagation {
 
     private StreamPropagation() {}
 
-    /** Whose an entry is now, and what the group read last. */
+    /** Propagates a pending entry's owner and the group's last delivered id, as XCLAIM. */
     static void pending(CommandCall call, byte[] key, StreamGroup group, StreamPending pending) {
         call.propagateInstead(
                 XCLAIM,
@@ -39,7 +39,7 @@ final class StreamPropagation {
                 Arguments.bytes(group.lastDelivered().toString()));
     }
 
-    /** What the group read last. */
+    /** Propagates the group's last delivered id, as XGROUP SETID. */
     static void lastDelivered(CommandCall call, byte[] key, StreamGroup group) {
         call.propagateInstead(
                 XGROUP,
@@ -51,7 +51,7 @@ final class StreamPropagation {
                 Arguments.bytes(group.entriesRead()));
     }
 
-    /** A consumer that is new. */
+    /** Propagates a new consumer, as XGROUP CREATECONSUMER. */
     static void consumer(CommandCall call, byte[] key, StreamGroup group, byte[] consumer) {
         call.propagateInstead(XGROUP, CREATECONSUMER, key, group.name(), consumer);
     }

@@ -36,7 +36,7 @@ final class StreamReadCommands {
                 command("xreadgroup", StreamsKeyword.from(4), call -> read(call, true)));
     }
 
-    /** One stream of a call: its id is what was read last, {@link StreamId#MAX} for what the group has not read. */
+    /** One stream of a call, with the id to read after. {@link StreamId#MAX} stands for {@code >}, the group's undelivered entries. */
     private record Source(
             byte[] key,
             @Nullable StreamValue stream,
@@ -125,7 +125,7 @@ final class StreamReadCommands {
         return StreamArguments.id(argument);
     }
 
-    /** The key of a pair; in RESP2 pairs are arrays. */
+    /** Begins one stream's part of the reply with its key: a map key in RESP3, a two-element array in RESP2. */
     private static void head(ReplyWriter reply, byte[] key) {
         if (reply.protocol() == 2) {
             reply.array(2);
@@ -138,7 +138,7 @@ final class StreamReadCommands {
         StreamReplies.entries(reply, stream, from == null ? StreamId.MAX : from, StreamId.MAX, count, false);
     }
 
-    /** What one stream gives to a consumer. */
+    /** Delivers entries of one stream to the consumer of an XREADGROUP. */
     private final class Delivery {
         private final CommandCall call;
         private final StreamReadOptions options;
@@ -206,7 +206,7 @@ final class StreamReadCommands {
             propagated = true;
         }
 
-        /** What the consumer has pending behind that id ({@code streamReplyWithRangeFromConsumerPEL}). */
+        /** Replies with the consumer's pending entries after the given id ({@code streamReplyWithRangeFromConsumerPEL}). */
         private void history(StreamConsumer consumer, StreamId after) {
             ReplyWriter reply = call.reply();
             int mark = reply.length();
@@ -228,7 +228,7 @@ final class StreamReadCommands {
         }
     }
 
-    /** A read that waits: it goes on with the one stream that got something ({@code serveClientsBlockedOnStreamKey}). */
+    /** Resumes a blocked read with only the stream that has changed ({@code serveClientsBlockedOnStreamKey}). */
     private static final class Wait implements BlockedClients.Resumption {
         private final StreamReadOptions options;
         private final List<Source> sources;
@@ -266,7 +266,7 @@ final class StreamReadCommands {
     private static final class StreamsKeyword {
         private StreamsKeyword() {}
 
-        /** Looks for the word from that position on. */
+        /** A key finder that searches for STREAMS from the given position on. */
         static CommandSpec.KeyFinder from(int position) {
             return args -> {
                 for (int at = position; at < args.length - 1; at++) {

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class StreamReadOptions {
     private static final long COUNT_AFTER_A_WAIT = 1000;
 
-    /** Milliseconds to wait, 0 for ever, -1 not at all. */
+    /** Milliseconds to block; 0 for no timeout, -1 for no blocking. */
     long blockMillis = -1;
 
-    /** Most entries of a stream, 0 for all. */
+    /** The maximum number of entries per stream; 0 for all. */
     long count;
 
     boolean noAck;
@@ -44,7 +44,7 @@ final class StreamReadOptions {
         return options;
     }
 
-    /** Takes the option at that place; answers its last position. */
+    /** Parses the option at the index; returns the index of its last argument. */
     private int option(byte[][] args, int at, boolean groups, long nowMillis) {
         int more = args.length - at - 1;
         if (Arguments.is(args[at], "block") && more > 0) {
@@ -86,7 +86,7 @@ final class StreamReadOptions {
         streams = left / 2;
     }
 
-    /** The command for one of the streams after a wait for it, beginning behind that id. */
+    /** The command that resumes a blocked read on one stream, after the given id. */
     byte[][] again(byte[] key, StreamId id) {
         List<byte[]> command = new ArrayList<>();
         if (group == null) {

@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** How entries, ids and missing groups of streams are answered (t_stream.c). */
+/** Writes stream entries and ids to replies, and builds the NOGROUP error (t_stream.c). */
 final class StreamReplies {
     private StreamReplies() {}
 
@@ -24,7 +24,7 @@ final class StreamReplies {
         entry.forEachWord(reply::bulk);
     }
 
-    /** The entry with that id, if it is there. */
+    /** Writes the entry with that id, if it exists. Returns whether it does. */
     static boolean entry(ReplyWriter reply, StreamValue stream, StreamId id) {
         boolean[] found = {false};
         stream.forward(id, id, entry -> {
@@ -52,7 +52,7 @@ final class StreamReplies {
         reply.arrayAt(mark, shown[0]);
     }
 
-    /** The group of the call: key and group are its first arguments at that place. */
+    /** The consumer group of that name; null if the stream or the group does not exist. */
     static @Nullable StreamGroup group(@Nullable StreamValue stream, byte[] name) {
         return stream == null ? null : stream.group(name);
     }

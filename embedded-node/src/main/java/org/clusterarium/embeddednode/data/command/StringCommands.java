@@ -242,7 +242,7 @@ final class StringCommands {
         call.reply().bulk(text);
     }
 
-    /** What INCRBYFLOAT leaves is never in redis' int encoding, not even a whole number. */
+    /** The result of INCRBYFLOAT. As in Redis, it never has the int encoding, even for a whole number. */
     private static final class FloatText extends StringValue {
         FloatText(byte[] text) {
             super(text);

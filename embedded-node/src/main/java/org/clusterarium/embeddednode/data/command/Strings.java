@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.data.keyspace.Entry;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** Values of string type among the entries. */
+/** Helpers that get the string value of an entry and check its type and length. */
 final class Strings {
     /** {@code proto-max-bulk-len}'s default: no string may grow beyond it (checkStringLength, t_string.c). */
     static final long LONGEST = 512L << 20;

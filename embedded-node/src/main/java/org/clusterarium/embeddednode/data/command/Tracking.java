@@ -18,14 +18,14 @@ import org.clusterarium.embeddednode.core.TrackingMode;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Tells clients that keys in their caches have changed (tracking.c). As in Redis, the database of a key does not count. */
+/** Client-side caching: sends invalidation messages for changed keys (tracking.c). As in Redis, a key's database is ignored. */
 public final class Tracking {
     private static final byte[] CHANNEL = Arguments.bytes("__redis__:invalidate");
 
     private final ServerEnvironment node;
     private final Map<Long, Client> clients = new LinkedHashMap<>();
 
-    /** Ids of the clients that have read each key, oldest key first. A character stands for a byte. */
+    /** The ids of the clients that have read each key, oldest key first. Keys are decoded as ISO-8859-1. */
     private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
 
     private boolean flushed;
@@ -43,7 +43,7 @@ public final class Tracking {
         clients.put(client.id(), client);
     }
 
-    /** CLIENT TRACKING OFF, RESET, or the connection is gone. */
+    /** Stops tracking for a client after CLIENT TRACKING OFF, RESET or a disconnect. */
     public void forget(Client client) {
         client.tracking = null;
         if (clients.remove(client.id()) != null && clients.isEmpty()) {
@@ -51,7 +51,7 @@ public final class Tracking {
         }
     }
 
-    /** A command of a client that tracks, or of its script, has run with those keys. */
+    /** Records the keys that a tracking client, or its script, has just read. */
     public void executed(Client client, TrackingMode mode, Command command, List<byte[]> keys) {
         boolean wanted = mode.optIn ? mode.exception : !mode.exception;
         if (!wanted || mode.broadcast || !command.spec().is(CommandFlag.READONLY) || command.runsScript) {
@@ -66,7 +66,11 @@ public final class Tracking {
         return new String(key, StandardCharsets.ISO_8859_1);
     }
 
-    /** @param byServer whether no client has asked for the change, so that NOLOOP does not hide it */
+    /**
+     * Invalidates a changed key and queues it for clients in BCAST mode.
+     *
+     * @param byServer whether the server itself made the change, so that NOLOOP does not suppress it
+     */
     void changed(byte[] key, boolean byServer) {
         invalidate(key, byServer);
         for (Client client : clients.values()) {
@@ -100,12 +104,12 @@ public final class Tracking {
         }
     }
 
-    /** A database is emptied or exchanged. */
+    /** Notes that a database was flushed or swapped; {@link #sendFlush} notifies the clients. */
     public void cleared() {
         flushed = isOn();
     }
 
-    /** A command has ended. One message stands for all the databases that it has emptied. */
+    /** Called after each command: sends a single invalidation for all databases that it has flushed. */
     public void sendFlush() {
         if (flushed) {
             flushed = false;
@@ -114,7 +118,7 @@ public final class Tracking {
         }
     }
 
-    /** A step ends: sends the broadcasts, and forgets the oldest keys if there are too many. */
+    /** Called at the end of a step: sends the BCAST invalidations, and evicts the oldest keys beyond {@code tracking-table-max-keys}. */
     public void sendPending() {
         sendFlush();
         long most = node.config().get(Directives.TRACKING_TABLE_MAX_KEYS);
@@ -137,7 +141,11 @@ public final class Tracking {
         }
     }
 
-    /** @param keys null for all */
+    /**
+     * Sends an invalidation to the client or its redirect target.
+     *
+     * @param keys null for all keys
+     */
     private void send(Client client, TrackingMode mode, @Nullable Collection<byte[]> keys) {
         Client receiver = mode.redirect == 0 ? client : node.clients().byId(-mode.redirect);
         ReplyWriter frame = new ReplyWriter();
@@ -168,7 +176,7 @@ public final class Tracking {
         node.clients().push(receiver, frame.take());
     }
 
-    /** Its lines of INFO stats. */
+    /** Appends the {@code tracking_total_*} fields to INFO stats. */
     public void info(StringBuilder text) {
         Set<byte[]> prefixes = new TreeSet<>(Arrays::compareUnsigned);
         forEach((client, mode) -> prefixes.addAll(mode.prefixes.keySet()));

@@ -39,7 +39,7 @@ final class TrackingCommands {
                 command("client|tracking", this::tracking));
     }
 
-    /** -1 for a client that does not track. */
+    /** The id of the client that receives the invalidations; 0 without REDIRECT, -1 if tracking is off. */
     static long redirect(Client client) {
         return client.tracking == null ? -1 : client.tracking.redirect;
     }

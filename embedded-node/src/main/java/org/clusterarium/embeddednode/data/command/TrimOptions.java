@@ -20,7 +20,7 @@ final class TrimOptions {
     /** Position of what follows the options: the id of XADD. */
     int end;
 
-    /** Null for {@code *} and for XTRIM. */
+    /** The id given to XADD; null for {@code *} and for XTRIM. */
     StreamArguments.@Nullable GivenId id;
 
     boolean onlyExisting;
@@ -85,7 +85,7 @@ final class TrimOptions {
         return this;
     }
 
-    /** Takes {@code ~} or {@code =}; answers the position of the threshold. */
+    /** Parses an optional {@code ~} or {@code =}; returns the position of the threshold. */
     private int strategy(byte[][] args, int at) {
         refuseIf(isTrimming(), "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
         byte[] next = args[at + 1];
@@ -118,7 +118,7 @@ final class TrimOptions {
         return new StreamTrim(most, least, wholeNodes, limit);
     }
 
-    /** The command with what the trimming came to, so that it has the same result elsewhere. */
+    /** The command with approximate trimming replaced by its exact outcome, so that replicas and the AOF get the same result. */
     byte[][] exact(byte[][] args, StreamValue stream) {
         byte[][] exact = Arrays.copyOf(args, args.length);
         exact[threshold - 1] = EXACT;

@@ -11,7 +11,7 @@ import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Values of the type that a command expects, and the steps that are the same for all collections. */
+/** Type-checked access to values, and helpers shared by the commands of all collection types. */
 final class TypedValues {
 
     private TypedValues() {}
@@ -62,7 +62,7 @@ final class TypedValues {
         return value;
     }
 
-    /** Answers the number of elements of the first key. */
+    /** Replies with the number of elements at the first key. */
     static void size(CommandCall call, Class<? extends CollectionValue> type) {
         CollectionValue value = read(call, type);
         call.reply().integer(value == null ? 0 : value.size());
@@ -76,7 +76,7 @@ final class TypedValues {
         }
     }
 
-    /** Removes the members that follow the key, and answers how many were there. */
+    /** Removes the members listed after the key, and replies with the number removed. */
     static <T extends CollectionValue> void removeMembers(
             CommandCall call, Class<T> type, BiPredicate<T, byte[]> remove) {
         byte[][] args = call.args();
@@ -91,7 +91,7 @@ final class TypedValues {
         call.reply().integer(count);
     }
 
-    /** Stores the result of a command and answers its size. An empty result deletes the key. */
+    /** Stores a command's result and replies with its size. An empty result deletes the key. */
     static void store(CommandCall call, byte[] key, CollectionValue result) {
         if (result.size() > 0) {
             call.db().set(key, result);

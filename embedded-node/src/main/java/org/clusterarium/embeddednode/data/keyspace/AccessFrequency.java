@@ -4,8 +4,8 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 
 /**
- * The logarithmic counter of accesses that a key has while {@code maxmemory-policy} is an LFU policy (evict.c). As in Redis, it shares a field with
- * the time of the last access: the minute stands above the 8 bits of the counter.
+ * Maintains each key's logarithmic access counter under an LFU {@code maxmemory-policy} (evict.c). As in Redis, it reuses the field of the last access time: the low
+ * 8 bits hold the counter, the bits above hold the minute.
  */
 public final class AccessFrequency {
     private static final int FIRST = 5;
@@ -27,12 +27,12 @@ public final class AccessFrequency {
         counted = config.get(Directives.MAXMEMORY_POLICY).endsWith("-lfu");
     }
 
-    /** Whether keys have a counter, and no time of their last access. */
+    /** Whether an LFU policy is active, so that keys have a counter instead of a last access time. */
     public boolean isCounted() {
         return counted;
     }
 
-    /** From 0 to 255; it falls by one every {@code lfu-decay-time} minutes. */
+    /** The key's counter, from 0 to 255. It decays by one every {@code lfu-decay-time} minutes. */
     public int of(Entry entry) {
         if (!hasCounter(entry)) {
             return 0;
@@ -42,12 +42,12 @@ public final class AccessFrequency {
         return (int) Math.max(0, (entry.accessSeconds & MAX) - (period == 0 ? 0 : idle / period));
     }
 
-    /** A Unix time is larger than any minute with its counter. */
+    /** Whether the field holds a counter rather than a Unix time, which is always larger. */
     private static boolean hasCounter(Entry entry) {
         return entry.accessSeconds >>> 8 <= MINUTES;
     }
 
-    /** @param counter from 0 to 255 */
+    /** Stores a counter from 0 to 255 together with the current minute. */
     public void set(Entry entry, int counter) {
         entry.accessSeconds = minute << 8 | counter;
     }
@@ -56,7 +56,7 @@ public final class AccessFrequency {
         set(entry, FIRST);
     }
 
-    /** A generator of its own (Knuth's MMIX), so that counting does not change the other chances of a node. */
+    /** A separate random generator (Knuth's MMIX), so that LFU counting does not affect the node's other random numbers. */
     private long draw() {
         chance = chance * 6364136223846793005L + 1442695040888963407L;
         return chance >>> 32;

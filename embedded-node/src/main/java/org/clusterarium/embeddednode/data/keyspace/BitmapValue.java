@@ -13,7 +13,7 @@ public final class BitmapValue extends StringValue {
         this.length = length;
     }
 
-    /** The string as a bitmap of at least that many bytes, zeros behind its end; itself when it is one that is long enough. */
+    /** The string as a bitmap, padded with zeros to the minimum length. Returns the same object if it already is a long enough bitmap. */
     public static BitmapValue of(StringValue old, int leastLength) {
         int length = Math.max(old.length(), leastLength);
         if (old instanceof BitmapValue bitmap && bitmap.length == length) {
@@ -27,7 +27,7 @@ public final class BitmapValue extends StringValue {
         return new BitmapValue(array, length);
     }
 
-    /** The first {@code length()} bytes may be changed. */
+    /** The backing array; the caller may modify its first {@code length()} bytes. */
     public byte[] writable() {
         return array();
     }

@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** A string that is counted with: its number, which changes in place. Only {@link Entry} has it; to others it is a string. */
+/** A mutable number that holds a string value used by INCR and DECR. Only {@link Entry} sees it; other code gets a string. */
 final class Counter {
     long number;
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Database {
     private static final long MILLIS_PER_SECOND = 1000;
     private static final int MAX_SAMPLES = 500;
-    /** Adding up a large collection takes long. */
+    /** Sampling stops at this many bytes, because measuring large collections is slow. */
     private static final long MAX_SAMPLED_BYTES = 4 << 20;
 
     private final Databases all;
@@ -29,12 +29,12 @@ public final class Database {
         this.lookahead = lookahead;
     }
 
-    /** The keys of these commands, their first arguments, will be looked up soon. */
+    /** Prefetches the entries that these commands will look up, taking each first argument as the key. */
     public void expect(List<byte[][]> commands) {
         lookahead.commands(table, commands);
     }
 
-    /** The keys among these arguments will be looked up soon. */
+    /** Prefetches the entries of the keys among these arguments. */
     public void expect(byte[][] args, int first, int step) {
         lookahead.keys(table, args, first, step);
     }
@@ -51,12 +51,12 @@ public final class Database {
         return table.size();
     }
 
-    /** Keys with an expiry. */
+    /** The number of keys with an expiry. */
     public int volatileSize() {
         return expiries.size();
     }
 
-    /** Keys with fields that expire. */
+    /** The number of hashes that have fields with an expiry. */
     public int expiringHashes() {
         return expiringHashes.size();
     }
@@ -94,7 +94,7 @@ public final class Database {
         return entry == null || !hideExpired(entry) ? entry : null;
     }
 
-    /** Whether the key is there and its time is not over; changes nothing, in any mode. */
+    /** Whether the key exists and has not expired. Has no side effects in any {@link ExpiryMode}. */
     public boolean holds(byte[] key) {
         Entry entry = table.find(key);
         return entry != null && !isExpired(entry);
@@ -133,10 +133,7 @@ public final class Database {
         }
     }
 
-    /**
-     * The hash of an entry as a command may see it: fields whose time is over are deleted, or hidden from a command that only reads where nothing
-     * may be deleted. Null when nothing is left.
-     */
+    /** The hash without its expired fields; null if no field is left. Mode DELETE deletes them; mode HIDE hides them from reading commands; mode IGNORE keeps them. */
     public @Nullable HashValue shown(Entry entry, HashValue hash, boolean reads) {
         if (hash.nextExpiry() >= all.nowMillis() || all.mode() == ExpiryMode.IGNORE) {
             return hash;
@@ -185,7 +182,7 @@ public final class Database {
         }
     }
 
-    /** A command is about to change the value of a key in place. */
+    /** Call this before a command changes a key's value in place, so that a running snapshot gets the old value. */
     void beforeChange(byte[] key) {
         Entry entry = table.find(key);
         if (entry != null) {
@@ -215,7 +212,7 @@ public final class Database {
         return isStored(key) ? set(key, value) : add(key, value);
     }
 
-    /** Tells a keyspace event of this database. */
+    /** Emits a keyspace event for this database. */
     public void event(EventClass kind, String event, byte[] key) {
         all.event(number, kind, event, key);
     }
@@ -296,7 +293,7 @@ public final class Database {
         }
     }
 
-    /** Deletes up to that many expired keys and fields and tells about each; returns how many. */
+    /** Deletes up to {@code max} expired keys and hash fields and notifies the listeners. Returns how many it deleted. */
     int expireCycle(int most) {
         int done = 0;
         for (Entry due; done < most && (due = expiries.dueAt(all.nowMillis())) != null; done++) {
@@ -308,10 +305,7 @@ public final class Database {
         return done;
     }
 
-    /**
-     * Bytes that keys and values take, estimated: the sum for few keys, otherwise the mean of the first ones in the order of their hashes,
-     * which is a fair sample.
-     */
+    /** The estimated bytes of all keys and values. Large databases are extrapolated from the first entries in hash order, which is an unbiased sample. */
     public long memoryBytes() {
         long[] sum = new long[2];
         long cursor = 0;
@@ -347,7 +341,7 @@ public final class Database {
         table.forEach(visitor);
     }
 
-    /** Whether an entry's time is over, in any mode. */
+    /** Whether the entry has expired, regardless of the {@link ExpiryMode}. */
     public boolean isExpired(Entry entry) {
         return entry.heapIndex >= 0 && expiries.timeOf(entry) < all.nowMillis();
     }
@@ -357,7 +351,7 @@ public final class Database {
         return expiries.random(random);
     }
 
-    /** Some entry by chance (the operator draws from 0 up to below its argument), null when there is none; may be an expired one. */
+    /** A random entry, which may have expired; null if the database is empty. The operator returns a number from 0 to its argument, exclusive. */
     public @Nullable Entry random(IntUnaryOperator random) {
         return table.random(random);
     }

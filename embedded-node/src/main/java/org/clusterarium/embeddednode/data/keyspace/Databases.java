@@ -7,24 +7,24 @@ import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** All databases of a node, and what their lookups need to know: the time, and what to do about expired keys. */
+/** All databases of a node, with the state that their lookups share: the current time and the {@link ExpiryMode}. */
 public final class Databases implements Keyspace {
     private static final int EXPIRED_PER_CYCLE = 20_000;
     private static final int BUCKETS_PER_CYCLE = 20_000;
 
-    /** Told of keys that something happened to. */
+    /** A callback that receives a key and its database. */
     @FunctionalInterface
     public interface KeyListener {
         void accept(int db, byte[] key);
     }
 
-    /** Told of fields that expired; the key is gone when they were the last ones. */
+    /** Receives expired hash fields. If they were the last fields, the key has been deleted. */
     @FunctionalInterface
     public interface FieldsListener {
         void accept(int db, byte[] key, List<byte[]> fields);
     }
 
-    /** Told of keyspace events, by the names that subscribers get. */
+    /** Receives keyspace events, under the names that subscribers see. */
     @FunctionalInterface
     public interface EventListener {
         void happened(int db, EventClass kind, String event, byte[] key);
@@ -73,7 +73,7 @@ public final class Databases implements Keyspace {
         events = told;
     }
 
-    /** Something happened to a key. */
+    /** Passes a keyspace event to the event listener. */
     public void event(int db, EventClass kind, String event, byte[] key) {
         events.happened(db, kind, event, key);
     }
@@ -82,7 +82,7 @@ public final class Databases implements Keyspace {
         return frequency;
     }
 
-    /** Also told of evicted keys. */
+    /** Sets the listener for expired keys; it also receives evicted keys. */
     public void onExpired(KeyListener told) {
         listener = told;
     }
@@ -91,7 +91,7 @@ public final class Databases implements Keyspace {
         fieldsListener = told;
     }
 
-    /** Tells who is to know that a database, by number, is about to be emptied. */
+    /** Sets the listener that gets a database's number before it is emptied, and before and after it is swapped. */
     public void onCleared(IntConsumer told) {
         cleared = told;
     }
@@ -115,9 +115,9 @@ public final class Databases implements Keyspace {
     }
 
     /**
-     * Begins a walk over all keys as they are now.
+     * Starts a point-in-time snapshot of all keys.
      *
-     * @throws IllegalStateException if another one is not over
+     * @throws IllegalStateException if another snapshot is still running
      */
     @Override
     public KeyspaceSnapshot snapshot(KeyspaceVisitor visitor) {
@@ -156,7 +156,7 @@ public final class Databases implements Keyspace {
         return snapshot != null;
     }
 
-    /** A command is about to change the values of keys in place, while there is a snapshot. */
+    /** Call this before a command changes values in place, so that a running snapshot gets the old values. */
     public void beforeChange(int db, List<byte[]> keys) {
         Database database = databases[db];
         if (database != null) {
@@ -169,12 +169,12 @@ public final class Databases implements Keyspace {
         return databases[number];
     }
 
-    /** A command stored a key in another database than its client's. */
+    /** Reports a key that a command has stored, possibly in a database other than its client's. */
     public void stored(int db, byte[] key) {
         storedElsewhere.accept(db, key);
     }
 
-    /** Tells who is to know what {@link #stored} tells. */
+    /** Sets the listener for keys reported by {@link #stored}. */
     public void onStored(KeyListener told) {
         storedElsewhere = told;
     }
@@ -183,7 +183,7 @@ public final class Databases implements Keyspace {
         cleared.accept(db);
     }
 
-    /** Unix milliseconds of the current step. */
+    /** Sets the time of the current step, in Unix milliseconds. */
     public void now(long millis) {
         nowMillis = millis;
         frequency.now(millis);
@@ -252,12 +252,12 @@ public final class Databases implements Keyspace {
         return misses;
     }
 
-    /** Keys deleted because their time was over. */
+    /** The number of keys deleted because they expired. */
     public long expiredKeys() {
         return expired;
     }
 
-    /** Fields of hashes deleted because their time was over. */
+    /** The number of hash fields deleted because they expired. */
     public long expiredFields() {
         return expiredFields;
     }

@@ -3,15 +3,12 @@ package org.clusterarium.embeddednode.data.keyspace;
 import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
-/** A key with its value. Kept small: there are as many as keys. */
+/** A key with its value. Kept small, because there is one instance per key. */
 public class Entry extends Member {
     private static final int ENTRY_BYTES = 48;
     private static final int ARRAY_HEADER_BYTES = 16;
 
-    /**
-     * A {@link Value}; for most keys an object less to keep and to wait for: the {@link OwnBytes} of a short plain string, or a
-     * {@link Counter}.
-     */
+    /** A {@link Value}, a {@link Counter}, or the bytes of a short plain string ({@link OwnBytes}), which saves an object and a memory access. */
     private Object value;
 
     /** Position in the {@link ExpiryHeap}, -1 without expiry. */
@@ -20,7 +17,7 @@ public class Entry extends Member {
     /** Unix time in seconds of the last access. */
     int accessSeconds;
 
-    /** Number of the {@link KeyspaceSnapshot} that has this entry already, or of the newest one when it was stored. */
+    /** The number of the last {@link KeyspaceSnapshot} that visited this entry, or of the newest snapshot when the entry was created. */
     int snapshot;
 
     Entry(byte[] key, int hash, Value value) {
@@ -35,7 +32,7 @@ public class Entry extends Member {
                 : value;
     }
 
-    /** The value as it is now; a string does not change with the entry. */
+    /** The current value. A returned plain string is not affected by later changes to the entry. */
     public Value value() {
         if (value instanceof byte[] bytes) {
             return new StringValue(bytes.clone());
@@ -50,7 +47,7 @@ public class Entry extends Member {
         }
     }
 
-    /** The bytes of a string that is short and plain, null for any other value. They change with the entry. */
+    /** The bytes of a short plain string; null for any other value. Later writes to the entry may overwrite the array. */
     public byte @Nullable [] shortString() {
         return value instanceof byte[] bytes ? bytes : null;
     }
@@ -65,7 +62,7 @@ public class Entry extends Member {
         return ((Counter) value).number;
     }
 
-    /** Makes the value the decimal text of a number, prepared for counting on. */
+    /** Stores the number as a {@link Counter}, which readers see as its decimal text. */
     public void count(long number) {
         if (value instanceof Counter counter) {
             counter.number = number;
@@ -84,7 +81,7 @@ public class Entry extends Member {
         return ENTRY_BYTES + ARRAY_HEADER_BYTES + (key.length + 7L) / 8 * 8 + value().memoryBytes();
     }
 
-    /** Makes it look as if it had not been used for that many seconds. */
+    /** Sets the last access time so that the key has been idle for the given seconds. */
     public void idle(long nowMillis, long seconds) {
         accessSeconds = (int) Math.max(0, nowMillis / 1000 - seconds);
     }

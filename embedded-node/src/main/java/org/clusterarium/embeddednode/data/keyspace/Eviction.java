@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the key that {@code maxmemory-policy} values least among a few random ones (evict.c). */
+/** Evicts keys by {@code maxmemory-policy}, choosing the best candidate from a random sample (evict.c). */
 public final class Eviction {
     /** How many keys are sampled in each database. Redis takes five, but also remembers the best of earlier samples. */
     private static final int SAMPLES = 10;
@@ -11,7 +11,11 @@ public final class Eviction {
     private final Databases keyspace;
     private final IntUnaryOperator random;
 
-    /** @param random draws from 0 up to below its argument */
+    /**
+     * Creates the evictor.
+     *
+     * @param random returns a random number from 0 to its argument, exclusive
+     */
     public Eviction(Databases keyspace, IntUnaryOperator random) {
         this.keyspace = keyspace;
         this.random = random;
@@ -23,7 +27,7 @@ public final class Eviction {
      * Evicts one key.
      *
      * @param policy any but {@code noeviction}
-     * @return the bytes that it took; 0 if the policy allows no key
+     * @return the bytes freed; 0 if the policy finds no key to evict
      */
     public long evictOne(String policy) {
         Candidate least = null;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of one database whose hashes have fields that expire, in the order of their next expiry. */
 final class ExpiringHashes {
-    /** A hash may lose the field it is noted for; it is then noted again when this time has come. */
+    /** A hash's next field expiry. It may be stale if that field was removed; the hash is then rescheduled when this time comes. */
     private record Noted(long millis, long number, Entry entry) {}
 
     private final Map<Entry, Noted> byEntry = new HashMap<>();

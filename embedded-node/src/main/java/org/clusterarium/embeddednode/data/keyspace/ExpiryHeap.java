@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Entries with an expiry, the next one to expire on top: a binary heap in which each entry knows its place. */
+/** A binary min-heap of entries by expiry time. Each entry stores its own heap index. */
 final class ExpiryHeap {
     private static final int SMALLEST = 8;
     private static final int SAMPLES = 100;
@@ -22,7 +22,7 @@ final class ExpiryHeap {
         return entry.heapIndex < 0 ? KeyspaceVisitor.NO_EXPIRY : times[entry.heapIndex];
     }
 
-    /** The entry that expires first, if it does by then. */
+    /** The entry that expires first, if it expires before the given time; otherwise null. */
     @Nullable
     Entry dueAt(long millis) {
         return size > 0 && times[0] < millis ? entries[0] : null;
@@ -33,7 +33,7 @@ final class ExpiryHeap {
         return size == 0 ? null : entries[random.applyAsInt(size)];
     }
 
-    /** Up to about a hundred times, spread evenly over the heap. */
+    /** A sample of about 100 expiry times, spread evenly over the heap. */
     long[] sample() {
         int step = Math.max(1, size / SAMPLES);
         long[] sample = new long[size / step];

@@ -1,11 +1,11 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** What happens to a key whose time is over when it is looked up (expireIfNeeded, db.c). */
+/** How a lookup treats an expired key (expireIfNeeded, db.c). */
 public enum ExpiryMode {
-    /** A master: the key is deleted, and replicas and the AOF are told. */
+    /** On a master: the key is deleted, and the deletion is propagated to replicas and the AOF. */
     DELETE,
     /** A replica: readers do not see the key; it stays until the master deletes it. */
     HIDE,
-    /** Commands of the master's stream and files being loaded: the key is there until its deletion is told. */
+    /** For the master's replication stream and while loading files: the key stays visible until a command deletes it. */
     IGNORE
 }

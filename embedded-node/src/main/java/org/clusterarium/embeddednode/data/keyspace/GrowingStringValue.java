@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 
 import java.util.Arrays;
 
-/** A string that was changed in part, with room to grow: APPEND and SETRANGE leave redis' raw encoding behind, however short. */
+/** A string with spare capacity, as left by APPEND or SETRANGE. As in Redis, its encoding is raw at any length. */
 public final class GrowingStringValue extends StringValue {
     private static final int MAX_SPARE = 1 << 20;
 
@@ -14,7 +14,7 @@ public final class GrowingStringValue extends StringValue {
         this.length = length;
     }
 
-    /** The string with more bytes behind it. Bytes of the old value stay as they are; its spare room may be used. */
+    /** Returns the string with the bytes appended. The old value stays valid, but its spare capacity may be reused. */
     public static GrowingStringValue append(StringValue old, byte[] more) {
         int length = old.length() + more.length;
         byte[] array = old.array();

@@ -79,7 +79,7 @@ public final class HashValue implements CollectionValue {
         return -1;
     }
 
-    /** Sets a field, which does not expire any more; true when it is new. */
+    /** Sets a field and removes its expiry; true if the field is new. */
     public boolean put(byte[] field, byte[] value) {
         if (expiries != null) {
             expiries.remove(field);
@@ -120,7 +120,7 @@ public final class HashValue implements CollectionValue {
         return true;
     }
 
-    /** Takes the table form, as a hash does before it gets a long field or value. */
+    /** Converts to the hashtable encoding, unless the hash has it already. */
     public void toTable() {
         if (table != null) {
             return;
@@ -161,15 +161,12 @@ public final class HashValue implements CollectionValue {
         return expiries == null ? KeyspaceVisitor.NO_EXPIRY : expiries.of(field);
     }
 
-    /**
-     * Lets a field, which must be there, expire at a Unix time in milliseconds. The {@link Database} has to be told by
-     * {@link Database#fieldsExpire} afterwards.
-     */
+    /** Sets the expiry of an existing field, in Unix milliseconds. Call {@link Database#fieldsExpire} afterwards. */
     public void expireAt(byte[] field, long millis) {
         expiries().put(field, millis);
     }
 
-    /** Takes the form that fields with an expiry need, as redis-server does for HEXPIRE even if nothing expires in the end. */
+    /** Converts to the encoding that supports field expiry, as redis-server does for HEXPIRE even if no field gets an expiry. */
     public void mayExpire() {
         expiries();
     }
@@ -186,12 +183,12 @@ public final class HashValue implements CollectionValue {
         return made;
     }
 
-    /** Lets a field stay; false when it has no expiry. */
+    /** Removes a field's expiry; false if it had none. */
     public boolean persist(byte[] field) {
         return expiries != null && expiries.remove(field);
     }
 
-    /** Fields with an expiry. */
+    /** The number of fields with an expiry. */
     public int expiringFields() {
         return expiries == null ? 0 : expiries.size();
     }
@@ -201,14 +198,14 @@ public final class HashValue implements CollectionValue {
         return expiries == null ? Long.MAX_VALUE : expiries.next();
     }
 
-    /** Removes up to that many fields whose time was over before a Unix time in milliseconds, and answers them. */
+    /** Removes and returns up to {@code max} fields that expired before the given Unix time in milliseconds. */
     List<byte[]> removeExpired(long millis, int most) {
         List<byte[]> due = expiries == null ? List.of() : expiries.before(millis, most);
         due.forEach(this::remove);
         return due;
     }
 
-    /** Whether such fields are kept and written as Valkey does it. */
+    /** Whether fields with an expiry are stored and serialized in Valkey's format. */
     public boolean isAsValkey() {
         return factory.limits.get(Directives.ANSWER_AS).isValkey();
     }
@@ -232,7 +229,7 @@ public final class HashValue implements CollectionValue {
         return 0;
     }
 
-    /** Some field by chance and its value; only when there is one. */
+    /** Passes a random field and its value to the visitor. The hash must not be empty. */
     public void random(IntUnaryOperator random, BiConsumer<byte[], byte[]> visitor) {
         if (table == null) {
             int at = 2 * random.applyAsInt(small);
@@ -278,9 +275,9 @@ public final class HashValue implements CollectionValue {
         return copy;
     }
 
-    /** When fields of one hash expire, by field and by time. */
+    /** The expiry times of one hash's fields, indexed by field and by time. */
     static final class FieldExpiries {
-        /** Memory of one, estimated. */
+        /** The estimated memory of one field's expiry. */
         static final int EACH_BYTES = 136;
 
         private record Expiry(long millis, byte[] field) {}
@@ -317,7 +314,7 @@ public final class HashValue implements CollectionValue {
             return byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().millis;
         }
 
-        /** Up to that many fields that expire before a time, the first one first. */
+        /** Up to {@code max} fields that expire before the given time, earliest first. */
         List<byte[]> before(long millis, int most) {
             List<byte[]> due = new ArrayList<>();
             for (Expiry expiry : byTime) {

@@ -31,7 +31,7 @@ public final class HyperLogLog {
         this.own = own;
     }
 
-    /** One that saw nothing. */
+    /** An empty HyperLogLog in the sparse encoding. */
     public static HyperLogLog empty() {
         byte[] bytes = Arrays.copyOf(MAGIC, HEADER + 2);
         bytes[ENCODING] = SPARSE;
@@ -39,7 +39,7 @@ public final class HyperLogLog {
         return new HyperLogLog(bytes, true);
     }
 
-    /** What a string holds, null when its header is not that of a HyperLogLog. The bytes are not changed. */
+    /** Wraps a string value without modifying it; null if it has no valid HyperLogLog header. */
     public static @Nullable HyperLogLog of(byte[] string) {
         boolean fits = string.length >= HEADER
                 && Arrays.equals(string, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
@@ -47,7 +47,7 @@ public final class HyperLogLog {
         return fits ? new HyperLogLog(string, false) : null;
     }
 
-    /** Whether the registers can be read: the runs of the sparse form must be as many registers as there are. */
+    /** Whether the registers can be read: the runs of the sparse encoding must cover exactly all registers. */
     public boolean isSound() {
         return isDense() || SparseRegisters.isSound(bytes);
     }
@@ -70,9 +70,9 @@ public final class HyperLogLog {
     }
 
     /**
-     * Adds an element; only to a sound one.
+     * Adds an element. Requires {@link #isSound}.
      *
-     * @param sparseBytes longest sparse form
+     * @param sparseBytes the maximum size of the sparse encoding
      * @return whether a register changed
      */
     public boolean add(byte[] element, long sparseBytes) {
@@ -133,12 +133,12 @@ public final class HyperLogLog {
         }
     }
 
-    /** Room for registers, to put several together. */
+    /** A new array of zeroed registers, for merging several HyperLogLogs. */
     public static byte[] noRegisters() {
         return new byte[REGISTERS];
     }
 
-    /** Raises each of those registers to the one of this; only of a sound one. */
+    /** Merges this HyperLogLog into the given registers, keeping the maximum of each. Requires {@link #isSound}. */
     public void raiseAll(byte[] registers) {
         if (!isDense()) {
             SparseRegisters.forEachRun(bytes, (from, count, value) -> {
@@ -154,9 +154,9 @@ public final class HyperLogLog {
     }
 
     /**
-     * Takes registers that are at least as high as its own.
+     * Raises this HyperLogLog's registers to the given values.
      *
-     * @param dense whether it becomes dense first
+     * @param dense whether to convert to the dense encoding first
      */
     public void take(byte[] registers, boolean dense, long sparseBytes) {
         if (dense && !isDense()) {
@@ -169,7 +169,7 @@ public final class HyperLogLog {
         }
     }
 
-    /** The estimate that the header has, -1 when registers changed since. */
+    /** The estimate cached in the header; -1 if it is stale. */
     public long knownCardinality() {
         if ((bytes[CARDINALITY + Long.BYTES - 1] & STALE) != 0) {
             return -1;
@@ -181,14 +181,14 @@ public final class HyperLogLog {
         return cardinality;
     }
 
-    /** Estimates how many different elements were added; only of a sound one. */
+    /** Estimates how many distinct elements were added. Requires {@link #isSound}. */
     public long cardinality() {
         byte[] registers = noRegisters();
         raiseAll(registers);
         return cardinality(registers);
     }
 
-    /** Estimates how many different elements registers saw. */
+    /** Estimates the number of distinct elements from an array of registers. */
     public static long cardinality(byte[] registers) {
         int[] registersWith = new int[REGISTER_MASK + 1];
         for (byte value : registers) {
@@ -243,14 +243,18 @@ public final class HyperLogLog {
         }
     }
 
-    /** How many different elements the registers of a HyperLogLog saw (Ertl's estimator as in hllCount, hyperloglog.c; the same doubles). */
+    /** Estimates the cardinality with Ertl's estimator, using the same floating-point steps as hllCount (hyperloglog.c). */
     static final class CardinalityEstimate {
         private static final double ALPHA = 0.721347520444481703680;
         private static final int LARGEST_COUNT = 50;
 
         private CardinalityEstimate() {}
 
-        /** @param registersWith how many registers have the value of the index, 64 of them */
+        /**
+         * Estimates the cardinality.
+         *
+         * @param registersWith a histogram with 64 entries: the number of registers that have each value
+         */
         static long of(int[] registersWith) {
             double registers = HyperLogLog.REGISTERS;
             double sum = registers * tau((registers - registersWith[LARGEST_COUNT + 1]) / registers);

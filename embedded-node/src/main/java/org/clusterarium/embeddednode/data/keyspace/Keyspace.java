@@ -38,12 +38,12 @@ public interface Keyspace {
     /** Visits every key that is not expired, by ascending database, otherwise in no particular but deterministic order. */
     void forEach(KeyspaceVisitor visitor);
 
-    /** Begins a walk in slices over all keys as they are now; the one before must be over. */
+    /** Starts an incremental point-in-time snapshot of all keys. The previous snapshot must have ended. */
     KeyspaceSnapshot snapshot(KeyspaceVisitor visitor);
 
     /** Makes empty values of the types that are changed in place. */
     ValueFactory values();
 
-    /** Stores what it is told, replacing existing keys; nothing is propagated. For loading an RDB image. */
+    /** A visitor that stores the entries it receives, for loading an RDB image. It replaces existing keys and propagates nothing. */
     KeyspaceVisitor loader();
 }

@@ -1,9 +1,8 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
 /**
- * A walk in slices over all keys as they were when it began, expired ones included, while the keyspace goes on changing: what redis-server gets
- * from a forked process. A key that is about to change, or to go away, before the walk has come to it is visited just then; keys stored
- * meanwhile are not visited. Emptying or exchanging databases lets the walk finish at once.
+ * An incremental point-in-time iteration over all keys, expired ones included, while the keyspace keeps changing. It replaces redis-server's fork. A key not yet
+ * visited is visited just before it changes or is deleted; keys added later are skipped. Flushing or swapping databases finishes the snapshot immediately.
  */
 public final class KeyspaceSnapshot {
     private final Databases all;
@@ -54,7 +53,7 @@ public final class KeyspaceSnapshot {
         return visited;
     }
 
-    /** The entry changes after this. */
+    /** Passes the entry to the visitor, unless it was visited already or was added after the snapshot began. */
     void keep(Database of, Entry entry) {
         if (entry.snapshot != number) {
             entry.snapshot = number;

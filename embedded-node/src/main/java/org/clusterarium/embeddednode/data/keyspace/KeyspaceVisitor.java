@@ -1,13 +1,13 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** Receives or takes in whole entries: the seam between the keyspace and its serialised forms. */
+/** Receives whole entries, either from the keyspace for serialization or from a file for loading. */
 @FunctionalInterface
 public interface KeyspaceVisitor {
     /** Expiry of a key that has none. */
     long NO_EXPIRY = -1;
 
     /**
-     * A key with its value. Who is shown an entry must not change it; who gives one away must not use it afterwards.
+     * Receives a key with its value. A visitor that reads the keyspace must not modify them; a caller that loads them must not use them afterwards.
      *
      * @param expireAtMillis Unix time, or {@link #NO_EXPIRY}
      */

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A list: a ring of elements, constant time at both ends and by index. Elements are never changed in place. */
+/** A list in a ring buffer, with constant-time access at both ends and by index. Elements are never changed in place. */
 public final class ListValue implements CollectionValue {
     private static final int SMALLEST = 4;
     private static final int REFERENCE_BYTES = 4;

@@ -3,9 +3,8 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.List;
 
 /**
- * Reads ahead what the keys of several commands lead to. A lookup waits for memory three or four times, one after the other; reading for
- * many keys in short loops first lets the processor wait for all of them at once (redis-server 8 does it with prefetch instructions,
- * memory_prefetch.c). Changes nothing but the time a lookup takes.
+ * Prefetches hash table entries for several keys. A lookup causes three or four cache misses in a row. Reading for many keys in short loops first lets the CPU
+ * overlap them (redis-server 8 uses prefetch instructions, memory_prefetch.c). It affects only speed.
  */
 final class Lookahead {
     private static final int MAX = 64;
@@ -15,7 +14,7 @@ final class Lookahead {
     @SuppressWarnings("UnusedVariable")
     private int seen;
 
-    /** The first argument of each command is its key, or does no harm. */
+    /** Prefetches the first argument of each command as a key; this is harmless if it is not one. */
     void commands(MemberTable<Entry> table, List<byte[][]> commands) {
         int count = 0;
         int known = commands.size() == 1 ? 0 : Math.min(commands.size(), MAX);

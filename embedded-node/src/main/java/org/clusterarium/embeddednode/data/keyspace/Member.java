@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something found by its bytes in a {@link MemberTable}, chained in a bucket: a key, a field, a member. */
+/** An entry of a {@link MemberTable}, identified by its bytes and chained in a bucket: a key, a hash field or a set member. */
 public class Member {
     final byte[] key;
     final int hash;
@@ -15,12 +15,12 @@ public class Member {
         this.hash = hash;
     }
 
-    /** Reads a little of everything a lookup needs; the result only shows that it did. */
+    /** Loads the data that a lookup needs into the CPU cache. The result only keeps the compiler from removing the reads. */
     int touch() {
         return key.length;
     }
 
-    /** Not to be modified. */
+    /** The key's bytes; do not modify them. */
     public final byte[] key() {
         return key;
     }

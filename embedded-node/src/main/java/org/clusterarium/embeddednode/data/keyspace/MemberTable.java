@@ -6,9 +6,9 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hash table with chains that grows and shrinks a bucket at a time and can be walked with a cursor (dict.c: dictRehash, dictScan). The cursor
- * counts with reversed bits: a bucket of a table maps to buckets of a table half or twice the size that a walk has visited as a whole or
- * not at all, so an entry present from the first to the last call is returned at least once, with any changes between the calls.
+ * A chained hash table with incremental rehashing and cursor scans (dict.c: dictRehash, dictScan). The cursor counts with reversed bits, so visited buckets map to
+ * visited buckets when the table doubles or halves. An entry present during the whole scan is therefore returned at least once, even if the table changes between
+ * calls.
  */
 @SuppressWarnings("unchecked")
 final class MemberTable<E extends Member> {
@@ -16,7 +16,7 @@ final class MemberTable<E extends Member> {
     private static final int SMALLEST = 4;
     private static final int LARGEST = 1 << 30;
     private static final int EMPTY_BUCKETS_PER_STEP = 10;
-    /** Twice as roomy as dict.c, at 4 bytes a bucket: an entry passed on the way to another is memory waited for in vain. */
+    /** Twice as many buckets as dict.c. A bucket costs only 4 bytes, while each extra entry in a chain costs a cache miss. */
     private static final int BUCKETS_PER_ENTRY = 2;
 
     private final SipHash hash;
@@ -25,7 +25,7 @@ final class MemberTable<E extends Member> {
     private @Nullable Member @Nullable [] target;
 
     private int rehashAt;
-    /** While all are visited entries stay in their places, even if the visitor looks for one. */
+    /** True during {@link #forEach}. It pauses rehashing, so entries do not move even if the visitor looks one up. */
     private boolean walking;
 
     private int size;
@@ -61,7 +61,7 @@ final class MemberTable<E extends Member> {
         return null;
     }
 
-    /** Reads the heads of the buckets of those hashes; the result only shows that it did. */
+    /** Loads the bucket heads of these hashes into the CPU cache. The result only keeps the compiler from removing the reads. */
     int touchBuckets(int[] hashes, int count) {
         int seen = 0;
         for (int at = 0; at < count; at++) {
@@ -71,7 +71,7 @@ final class MemberTable<E extends Member> {
         return seen;
     }
 
-    /** After {@link #touchBuckets}: reads what the first entries of the buckets hold. */
+    /** Loads the key and value of each bucket's first entry into the CPU cache. Call it after {@link #touchBuckets}. */
     int touchEntries(int[] hashes, int count) {
         int seen = 0;
         for (int at = 0; at < count; at++) {
@@ -177,10 +177,10 @@ final class MemberTable<E extends Member> {
     }
 
     /**
-     * Visits the entries of one place of the walk, which may be none. The table must not be changed meanwhile.
+     * One step of a scan: visits the entries at the cursor, possibly none. The visitor must not change the table.
      *
-     * @param cursor 0 to begin, then what the last call answered
-     * @return the next cursor, 0 when the walk is over
+     * @param cursor 0 to begin, then the result of the previous call
+     * @return the next cursor; 0 when the scan is complete
      */
     long scan(long cursor, Consumer<? super E> visitor) {
         @Nullable Member[] to = target;
@@ -234,7 +234,10 @@ final class MemberTable<E extends Member> {
         }
     }
 
-    /** Some entry by chance (the operator draws from 0 up to below its argument), null when there is none. Only entries of very long chains are less likely than others. */
+    /**
+     * A random entry; null if the table is empty. The operator returns a number from 0 to its argument, exclusive. Only entries in very long chains are less likely
+     * than others.
+     */
     @Nullable
     E random(IntUnaryOperator random) {
         if (size == 0) {
@@ -252,7 +255,7 @@ final class MemberTable<E extends Member> {
         }
     }
 
-    /** Null more often for a shorter chain, whose entries would otherwise be preferred. */
+    /** A random entry of the chain, or null to draw again. Short chains give null more often, so that their entries are not favoured. */
     private static @Nullable Member ofChain(Member first, IntUnaryOperator random) {
         int length = 0;
         for (Member at = first; at != null; at = at.next) {

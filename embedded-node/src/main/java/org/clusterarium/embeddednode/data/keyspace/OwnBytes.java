@@ -3,8 +3,8 @@ package org.clusterarium.embeddednode.data.keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Short contents that a place of the keyspace keeps for itself, as redis-server does: a copy of what was given, overwritten when the next
- * content has the same length. That makes no garbage, and nothing that the garbage collector would have to be told of.
+ * Stores short values as private copies, as redis-server does, and overwrites a copy in place when the new value has the same length. This avoids garbage and GC
+ * write barriers.
  */
 final class OwnBytes {
     /** Longer contents are kept as they were given and never change. */
@@ -16,7 +16,7 @@ final class OwnBytes {
         return content.length <= MAX;
     }
 
-    /** What a place keeps that kept {@code before}: that array itself where possible. */
+    /** The array to store for the content: the content itself if it is long, else {@code before} overwritten if its length fits, else a copy. */
     static byte[] keep(byte @Nullable [] before, byte[] content) {
         if (!isShort(content)) {
             return content;
@@ -28,7 +28,7 @@ final class OwnBytes {
         return before;
     }
 
-    /** What others get of a kept content. */
+    /** A stored array in a form that is safe to hand out: a copy if it is short and may be overwritten. */
     static byte[] given(byte[] kept) {
         return isShort(kept) ? kept.clone() : kept;
     }

@@ -38,9 +38,9 @@ public final class PackedCursor {
     }
 
     /**
-     * Tells how many elements a listpack had that was gone through.
+     * Checks the element count in a listpack's header against the number of elements read.
      *
-     * @throws MalformedListpackException if it says otherwise itself
+     * @throws MalformedListpackException if they differ
      */
     public static void checkCount(byte[] listpack, int elements) {
         int announced = (int) little(listpack, 4, 2);
@@ -61,7 +61,7 @@ public final class PackedCursor {
     /**
      * Goes to the next element.
      *
-     * @throws MalformedListpackException if there is no whole one
+     * @throws MalformedListpackException if it is truncated or invalid
      */
     public void next() {
         int start = at;
@@ -98,7 +98,7 @@ public final class PackedCursor {
         }
     }
 
-    /** The length of the element follows it, to be read from behind, seven bits a byte. */
+    /** Verifies the back length that follows an element; it has seven bits per byte and is meant to be read backwards. */
     private void backLength(int size) {
         int width = PackedElements.backLengthBytes(size);
         need(width);
@@ -167,7 +167,7 @@ public final class PackedCursor {
                 : Arrays.copyOfRange(bytes, from, from + length);
     }
 
-    /** Shows the element without copying where it can. */
+    /** Passes the element to the visitor; strings are not copied. */
     void show(StreamEntry.WordVisitor visitor) {
         if (isNumber) {
             byte[] text = word();

@@ -22,7 +22,7 @@ final class PackedElements {
         bytes = new byte[capacity];
     }
 
-    /** Takes elements that are known to be whole. */
+    /** Wraps already encoded, valid elements. */
     PackedElements(byte[] elements, int count) {
         this.bytes = elements;
         this.length = elements.length;
@@ -146,7 +146,7 @@ final class PackedElements {
         count += other.count;
     }
 
-    /** Gives back the room that is not used. */
+    /** Trims the array to the used length. */
     void shrink() {
         bytes = Arrays.copyOf(bytes, length);
     }

@@ -1,8 +1,8 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** A place in the order of a sorted set: which scores and members come before it. */
+/** A boundary in the order of a sorted set, defined by which members come before it. */
 @FunctionalInterface
 public interface ScoreBound {
-    /** Whether that member with that score comes before this place; when it does, so do all that come before it. */
+    /** Whether this bound lies after the given member. If so, it must also lie after all earlier members. */
     boolean isAfter(double score, byte[] member);
 }

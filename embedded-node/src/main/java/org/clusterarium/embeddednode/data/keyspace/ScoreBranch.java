@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to {@value #ROOM} children. Each has a lower limit, a score and a name: nothing in it comes before the limit, everything in the children
- * before it does. The limits stay when the members they came from are gone; the first child's is not kept up to date.
+ * An inner node of {@link ScoreOrder} with up to {@value #ROOM} children. Each child has a lower limit (score and name) that separates it from the earlier children.
+ * A limit stays after its member is removed; the first child's limit is not kept up to date.
  */
 final class ScoreBranch extends ScoreNode {
     private static final int FIRST_ROOM = 4;

@@ -14,7 +14,7 @@ public final class ScoreCollector {
         this.table = new MemberTable<>(factory.hash);
     }
 
-    /** Adds a member, or puts its score and the new one together. */
+    /** Adds a member; if it exists, combines its score with the new one. */
     public void merge(byte[] member, double score, DoubleBinaryOperator together) {
         ScoredMember found = table.find(member);
         if (found != null) {
@@ -31,9 +31,9 @@ public final class ScoreCollector {
     }
 
     /**
-     * The sorted set.
+     * Builds the sorted set.
      *
-     * @param stored whether it takes the form that its size asks for (zsetConvertToListpackIfNeeded, t_zset.c), else the one with a table
+     * @param stored whether a small set gets the listpack encoding (zsetConvertToListpackIfNeeded, t_zset.c); otherwise it always has a table
      */
     public SortedSetValue toSortedSet(boolean stored) {
         SortedSetValue result = factory.sortedSet();

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Up to {@value #ROOM} members with their scores beside them, linked with the leaves before and after. */
+/** A leaf of {@link ScoreOrder}: up to {@value #ROOM} members with a parallel array of scores, linked to its neighbouring leaves. */
 final class ScoreLeaf extends ScoreNode {
     private static final int FIRST_ROOM = 4;
 
@@ -33,7 +33,7 @@ final class ScoreLeaf extends ScoreNode {
         return member;
     }
 
-    /** The member of that name by looking at all, null when there is none. */
+    /** Finds a member by name with a linear search; null if there is none. */
     @Nullable
     ScoredMember search(byte[] key) {
         for (int at = 0; at < used; at++) {

@@ -4,37 +4,37 @@ import org.jspecify.annotations.Nullable;
 
 /** A node of a {@link ScoreOrder}. */
 abstract class ScoreNode {
-    /** Most members of a leaf, most children of a branch. */
+    /** The maximum number of members in a leaf, and of children in a branch. */
     static final int ROOM = 128;
 
     /** Below that a node is joined with a neighbour if both fit into three quarters of one. */
     static final int SMALL = ROOM / 4;
 
-    /** Members or children in use. */
+    /** The number of members (leaf) or children (branch) in use. */
     int used;
 
-    /** All members below. */
+    /** The number of members in this subtree. */
     abstract int members();
 
-    /** Adds a member that is not there; when the node was full its upper part becomes the node that is returned, else null. */
+    /** Adds a new member. If the node overflows, splits it and returns the upper part; otherwise returns null. */
     abstract @Nullable ScoreNode add(ScoredMember member);
 
     /** Removes a member that is there. */
     abstract void remove(ScoredMember member);
 
-    /** Members before a place. */
+    /** The number of members before the bound. */
     abstract int countBefore(ScoreBound bound);
 
-    /** Members before a score and name. */
+    /** The number of members before the given score and name. */
     abstract int rank(double score, byte[] key);
 
-    /** The leaf with the member of that rank; the rank becomes the one within the leaf. */
+    /** The leaf that holds the member of rank {@code rank[0]}. Sets {@code rank[0]} to the index within that leaf. */
     abstract ScoreLeaf leafAt(int[] rank);
 
     /** The first member; only when there is one. */
     abstract ScoredMember first();
 
-    /** Takes everything of the node that follows in the order. */
+    /** Merges the next sibling's contents into this node. */
     abstract void join(ScoreNode following);
 
     final boolean fitsWith(ScoreNode other) {

@@ -49,7 +49,7 @@ final class ScoreOrder {
         return root.leafAt(left).at(left[0]);
     }
 
-    /** Visits up to that many members from a rank on, which must be one of a member; the visitor must not change the order. */
+    /** Visits up to {@code count} members in ascending order, starting at a valid rank. The visitor must not change the order. */
     void ascending(int from, int count, Consumer<? super ScoredMember> visitor) {
         int[] place = {from};
         @Nullable ScoreLeaf leaf = root.leafAt(place);
@@ -81,7 +81,7 @@ final class ScoreOrder {
         }
     }
 
-    /** The member of that name by looking at all, null when there is none. */
+    /** Finds a member by name with a linear search; null if there is none. */
     @Nullable
     ScoredMember search(byte[] key) {
         @Nullable ScoreLeaf leaf = root.leafAt(new int[1]);

@@ -9,7 +9,7 @@ public final class ScoredMember extends Member {
         this.score = score;
     }
 
-    /** Never NaN. */
+    /** The score; never NaN. */
     public double score() {
         return score;
     }

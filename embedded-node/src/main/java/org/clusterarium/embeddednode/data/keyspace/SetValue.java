@@ -91,7 +91,7 @@ public final class SetValue implements CollectionValue {
         return true;
     }
 
-    /** Takes the table form. */
+    /** Converts to the hashtable encoding if necessary, and returns the table. */
     private MemberTable<Member> toTable() {
         if (table != null) {
             return table;
@@ -145,7 +145,7 @@ public final class SetValue implements CollectionValue {
         return 0;
     }
 
-    /** Some member by chance; only when there is one. */
+    /** A random member. The set must not be empty. */
     public byte[] random(IntUnaryOperator random) {
         if (table == null) {
             return text(integers[random.applyAsInt(small)]);

@@ -4,10 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/**
- * Keyed hash SipHash-1-2, which redis-server uses for its dictionaries too (siphash.c): who does not know the seed cannot make keys
- * collide.
- */
+/** The keyed hash SipHash-1-2, as in redis-server's dictionaries (siphash.c). An attacker cannot make keys collide without the seed. */
 final class SipHash {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 

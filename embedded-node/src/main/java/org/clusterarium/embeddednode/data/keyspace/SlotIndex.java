@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import org.clusterarium.model.topology.HashSlot;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of each hash slot, as lists through the entries themselves (slotToKey* of cluster.c). */
+/** The keys of each hash slot, as linked lists whose links are in the entries (slotToKey* of cluster.c). */
 final class SlotIndex {
-    /** All indexes without keys share these, for thousands of simulated nodes have none; they are never written to. */
+    /** Shared by all empty indexes and never written to; this saves memory when thousands of simulated nodes have no keys. */
     private static final Entry.@Nullable Slotted[] NO_HEADS = new Entry.@Nullable Slotted[HashSlot.COUNT];
 
     private static final int[] NO_COUNTS = new int[HashSlot.COUNT];

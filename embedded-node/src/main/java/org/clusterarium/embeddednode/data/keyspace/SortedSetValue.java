@@ -9,10 +9,10 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** A sorted set: its members in order, and once it is not small (redis' listpack) a table of them too. */
+/** A sorted set: its members in score order, plus a hash table once it exceeds the listpack limits. */
 public final class SortedSetValue implements CollectionValue {
     private static final int NODE_BYTES = 64;
-    /** Beyond that a listpack has text rather than integers (double2ll, util.c). */
+    /** A listpack stores larger scores as text rather than as integers (double2ll, util.c). */
     private static final double LARGEST_INTEGER = Long.MAX_VALUE / 2;
 
     private final ValueFactory factory;
@@ -61,7 +61,7 @@ public final class SortedSetValue implements CollectionValue {
         }
     }
 
-    /** A listpack has integers as such, which know no negative zero (zzlInsertAt, t_zset.c). */
+    /** The score as stored. A listpack stores whole numbers as integers, so -0 becomes 0 (zzlInsertAt, t_zset.c). */
     private double kept(double score) {
         return table == null && score == 0 ? 0 : score;
     }
@@ -73,14 +73,14 @@ public final class SortedSetValue implements CollectionValue {
         order.add(member);
     }
 
-    /** Takes the form with a table if that many members will not fit into the other. */
+    /** Converts to the skiplist encoding if that many members exceed the listpack limit. */
     public void prepareFor(int members) {
         if (members > factory.limits.get(Directives.ZSET_MAX_LISTPACK_ENTRIES)) {
             toTable();
         }
     }
 
-    /** Takes the form with a table. */
+    /** Converts to the skiplist encoding by adding the hash table, unless the set has it already. */
     public void toTable() {
         if (table != null) {
             return;
@@ -111,7 +111,7 @@ public final class SortedSetValue implements CollectionValue {
         return order.rank(member);
     }
 
-    /** How many members come before a place. */
+    /** The number of members before the bound. */
     public int countBefore(ScoreBound bound) {
         return order.countBefore(bound);
     }
@@ -160,14 +160,14 @@ public final class SortedSetValue implements CollectionValue {
         return 0;
     }
 
-    /** A member's score as ZSCAN shows it: the compact form has long integers in full. */
+    /** A member's score as ZSCAN shows it. In the listpack encoding, large integers are written with all digits. */
     public String storedText(ScoredMember member, DoubleFunction<String> text) {
         double score = member.score;
         boolean integer = table == null && Math.abs(score) <= LARGEST_INTEGER && score == (long) score;
         return integer ? Long.toString((long) score) : text.apply(score);
     }
 
-    /** Some member by chance; only when there is one. */
+    /** A random member. The set must not be empty. */
     public ScoredMember random(IntUnaryOperator random) {
         return order.at(random.applyAsInt(order.size()));
     }

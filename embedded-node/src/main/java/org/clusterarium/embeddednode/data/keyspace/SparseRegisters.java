@@ -17,7 +17,7 @@ final class SparseRegisters {
 
     private SparseRegisters() {}
 
-    /** Takes a run of equal registers. */
+    /** Receives a run of equal registers. */
     interface RunVisitor {
         void visit(int from, int count, int value);
     }
@@ -57,7 +57,7 @@ final class SparseRegisters {
         return registers == HyperLogLog.REGISTERS;
     }
 
-    /** Visits the runs of a sound form. */
+    /** Visits the runs of a valid sparse encoding. */
     static void forEachRun(byte[] bytes, RunVisitor visitor) {
         int from = 0;
         for (int at = HyperLogLog.HEADER; at < bytes.length; at += width(bytes, at)) {
@@ -67,7 +67,7 @@ final class SparseRegisters {
         }
     }
 
-    /** Writes a run of zeros; answers the place behind it. */
+    /** Writes a run of zeros; returns the index after it. */
     static int writeZeros(byte[] bytes, int at, int count) {
         if (count > MAX_SHORT_ZEROS) {
             bytes[at] = (byte) (LONG_ZEROS | (count - 1) >>> Byte.SIZE);
@@ -90,7 +90,7 @@ final class SparseRegisters {
     }
 
     /**
-     * Raises a register of a sound form.
+     * Raises a register of a valid sparse encoding.
      *
      * @return the same array when the register is as high already, a changed copy, or null when only the dense form can have the value
      */
@@ -126,7 +126,7 @@ final class SparseRegisters {
         return join(changed, previous);
     }
 
-    /** Joins neighbours of equal value, looking at five runs from that place on. */
+    /** Merges adjacent runs of equal value, checking five runs from the given index on. */
     private static byte[] join(byte[] bytes, int from) {
         int length = bytes.length;
         int at = from;

@@ -19,7 +19,7 @@ public final class StreamConsumer {
         return name;
     }
 
-    /** Unix time it last asked for something. */
+    /** Unix time in milliseconds of the consumer's last read or claim. */
     public long seenMillis() {
         return seenMillis;
     }

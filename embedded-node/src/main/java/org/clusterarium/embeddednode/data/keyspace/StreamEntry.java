@@ -1,8 +1,8 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** The entry of a node that a walk through a stream is at; valid until the walk goes on. */
+/** A cursor on the current entry of a stream node. Its content is valid only until the iteration continues. */
 public final class StreamEntry {
-    /** Told of a part of an array, which it must not keep. */
+    /** Receives a field or value as a slice of an array, which it must not keep. */
     @FunctionalInterface
     public interface WordVisitor {
         void accept(byte[] array, int offset, int length);
@@ -57,7 +57,7 @@ public final class StreamEntry {
         return isSame() ? fields : 2 * fields;
     }
 
-    /** Where it is in its node. */
+    /** The entry's byte offset in its node. */
     int place() {
         return flagsAt;
     }
@@ -81,7 +81,7 @@ public final class StreamEntry {
         return fields;
     }
 
-    /** Shows field, value, field, value … */
+    /** Passes the fields and values to the visitor in turn. */
     public void forEachWord(WordVisitor visitor) {
         PackedCursor words = node.cursor(wordsAt);
         for (int field = 0; field < fields; field++) {

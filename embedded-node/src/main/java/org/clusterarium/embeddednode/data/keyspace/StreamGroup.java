@@ -31,17 +31,17 @@ public final class StreamGroup {
         return name;
     }
 
-    /** Where it goes on reading. */
+    /** The id of the last entry delivered to the group. */
     public StreamId lastDelivered() {
         return lastDelivered;
     }
 
-    /** Entries it has read since the stream began, {@link #UNKNOWN} if that cannot be told. */
+    /** How many entries the group has read since the stream began, or {@link #UNKNOWN}. */
     public long entriesRead() {
         return entriesRead;
     }
 
-    /** Goes on reading behind that id. */
+    /** Sets the last delivered id and the count of entries read. */
     public void readTo(StreamId id, long read) {
         lastDelivered = id;
         entriesRead = read;
@@ -52,7 +52,7 @@ public final class StreamGroup {
         return Collections.unmodifiableNavigableMap(delivered);
     }
 
-    /** By name, in the order of their bytes. */
+    /** The consumers, sorted by the bytes of their names. */
     public Collection<StreamConsumer> consumers() {
         return Collections.unmodifiableCollection(consumers.values());
     }

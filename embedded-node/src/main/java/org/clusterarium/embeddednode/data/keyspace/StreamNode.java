@@ -3,8 +3,8 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.Arrays;
 
 /**
- * A run of entries in one listpack, as {@code t_stream.c} has it: fields that are those of the first entry are not repeated, ids are kept as
- * differences, deleted entries stay and are marked. What the listpack begins with (numbers of entries, common fields) is kept apart from it.
+ * A stream node: consecutive entries in one listpack, as in {@code t_stream.c}. Field names equal to the first entry's are not repeated, ids are stored as deltas,
+ * and deleted entries are only marked. The listpack's master entry (counts, common fields) is stored separately.
  */
 public final class StreamNode {
     static final int DELETED = 1;
@@ -79,7 +79,7 @@ public final class StreamNode {
         return cursor.number();
     }
 
-    /** Checks the form of entries; tells how many elements they are. */
+    /** Validates the encoded entries; returns their number of listpack elements. */
     private static int check(int common, byte[] entries) {
         PackedCursor cursor = new PackedCursor(entries, 0, entries.length);
         int elements = 0;
@@ -156,7 +156,7 @@ public final class StreamNode {
         return new PackedCursor(entries.array(), place, entries.length());
     }
 
-    /** The id that the others are counted from: that of its first entry, deleted or not. */
+    /** The base id of the deltas: the id of the first entry, deleted or not. */
     public StreamId first() {
         return first;
     }
@@ -175,12 +175,12 @@ public final class StreamNode {
         return fields[index];
     }
 
-    /** Entries that are not deleted. */
+    /** The number of entries that are not deleted. */
     int present() {
         return present;
     }
 
-    /** Entries, deleted or not. */
+    /** The number of entries, including deleted ones. */
     int all() {
         return present + deleted;
     }
@@ -217,12 +217,12 @@ public final class StreamNode {
         return true;
     }
 
-    /** No more entries follow: gives back the room kept for them. */
+    /** Releases the spare capacity; call it when no more entries will be appended. */
     void close() {
         entries.shrink();
     }
 
-    /** Marks the entry, which is not deleted yet. */
+    /** Marks an entry as deleted; it must not be deleted already. */
     void delete(StreamEntry entry) {
         entries.array()[entry.place()] |= DELETED;
         present--;

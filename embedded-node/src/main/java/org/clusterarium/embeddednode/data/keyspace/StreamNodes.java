@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a stream by ascending id: what a radix tree does in {@code t_stream.c}. */
+/** The nodes of a stream in ascending id order. Replaces the radix tree of {@code t_stream.c}. */
 final class StreamNodes {
     private static final int ID_BYTES = 16;
 
     private final List<StreamNode> nodes = new ArrayList<>();
 
-    /** Told of entries; ends the walk with false. */
+    /** Receives entries; returns false to stop the iteration. */
     @FunctionalInterface
     interface Visitor {
         boolean visit(StreamEntry entry);
@@ -44,7 +44,7 @@ final class StreamNodes {
         return high;
     }
 
-    /** Shows the entries between two ids, both included. */
+    /** Visits the entries between two ids, both inclusive. */
     void forward(StreamId from, StreamId to, Visitor visitor) {
         for (int at = Math.max(0, floor(from)); at < nodes.size(); at++) {
             StreamEntry entry = new StreamEntry(nodes.get(at));
@@ -102,7 +102,7 @@ final class StreamNodes {
         return false;
     }
 
-    /** Removes entries at the beginning; tells how many ({@code streamTrim}). */
+    /** Removes the oldest entries; returns how many ({@code streamTrim}). */
     long trim(StreamTrim how, long length) {
         int whole = 0;
         long removed = 0;
@@ -137,7 +137,7 @@ final class StreamNodes {
         return removed;
     }
 
-    /** Nodes that a radix tree of the nodes' ids would have (rax.c), which XINFO tells. */
+    /** How many nodes a radix tree of these ids would have (rax.c), for XINFO. */
     int radixTreeNodes() {
         return nodes.isEmpty() ? 1 : radixTreeNodes(0, nodes.size(), 0);
     }

@@ -18,7 +18,7 @@ public final class StreamPending {
         return id;
     }
 
-    /** Whose it is. */
+    /** The consumer that owns the entry. */
     public StreamConsumer consumer() {
         return consumer;
     }
@@ -37,7 +37,7 @@ public final class StreamPending {
         return deliveries;
     }
 
-    /** It was delivered at that Unix time, for the so manieth time. */
+    /** Sets the time of the last delivery, in Unix milliseconds, and the delivery count. */
     public void delivered(long millis, long times) {
         deliveredMillis = millis;
         deliveries = times;

@@ -3,11 +3,11 @@ package org.clusterarium.embeddednode.data.keyspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a stream is cut at its beginning ({@code streamAddTrimArgs}, t_stream.c).
+ * How to trim a stream's oldest entries ({@code streamAddTrimArgs}, t_stream.c).
  *
- * @param most entries that stay, when {@code least} is null
- * @param least smallest id that stays, null to cut by length
- * @param wholeNodes only whole nodes go, so that more may stay
- * @param limit most entries to remove, 0 for any number
+ * @param most the number of entries to keep, if no minimum id is given
+ * @param least the smallest id to keep; null to trim by length
+ * @param wholeNodes whether only whole nodes are removed ({@code ~}), so that more entries may stay
+ * @param limit the maximum number of entries to remove; 0 for no limit
  */
 public record StreamTrim(long most, @Nullable StreamId least, boolean wholeNodes, long limit) {}

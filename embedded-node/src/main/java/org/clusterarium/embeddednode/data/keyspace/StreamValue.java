@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * them, so that trimming by whole nodes has the same result and an RDB image needs no conversion.
  */
 public final class StreamValue implements Value {
-    /** Bytes of the names and values of one entry at most ({@code STREAM_LISTPACK_MAX_SIZE}). */
+    /** The maximum total size of one entry's fields and values ({@code STREAM_LISTPACK_MAX_SIZE}). */
     public static final int MAX_ENTRY_BYTES = 1 << 30;
 
     private static final int OBJECT_BYTES = 200;
@@ -35,7 +35,7 @@ public final class StreamValue implements Value {
         this.limits = limits;
     }
 
-    /** Entries that are there. */
+    /** The number of entries, without deleted ones. */
     public long length() {
         return length;
     }
@@ -60,7 +60,7 @@ public final class StreamValue implements Value {
         return entriesAdded;
     }
 
-    /** By ascending id. */
+    /** The nodes in ascending id order. */
     public List<StreamNode> nodes() {
         return Collections.unmodifiableList(nodes.all());
     }
@@ -119,7 +119,7 @@ public final class StreamValue implements Value {
                 || (mostEntries > 0 && node.all() >= mostEntries);
     }
 
-    /** Deletes entries; tells how many were there. */
+    /** Deletes entries; returns how many existed. */
     public int delete(List<StreamId> ids) {
         int deleted = 0;
         for (StreamId id : ids) {
@@ -135,7 +135,7 @@ public final class StreamValue implements Value {
         return deleted;
     }
 
-    /** Removes entries at the beginning; tells how many. */
+    /** Removes the oldest entries; returns how many. */
     public long trim(StreamTrim how) {
         long removed = nodes.trim(how, length);
         length -= removed;
@@ -162,7 +162,7 @@ public final class StreamValue implements Value {
         return found[0];
     }
 
-    /** Shows the entries between two ids, both included, as long as the visitor says true. */
+    /** Visits the entries between two ids, both inclusive, until the visitor returns false. */
     public void forward(StreamId from, StreamId to, Predicate<StreamEntry> visitor) {
         nodes.forward(from, to, visitor::test);
     }
@@ -172,9 +172,7 @@ public final class StreamValue implements Value {
         nodes.backward(from, to, visitor::test);
     }
 
-    /**
-     * Adds a node read from elsewhere; false when it does not follow the others.
-     */
+    /** Appends a deserialized node; false if its ids are not above those of the last node. */
     public boolean addNode(StreamNode node) {
         StreamNode last = nodes.last();
         if (last != null && node.first().compareTo(last.last()) <= 0) {
@@ -192,14 +190,14 @@ public final class StreamValue implements Value {
         }
     }
 
-    /** Sets what XSETID sets. */
+    /** Sets the last id, the largest deleted id and the count of entries added, as XSETID does. */
     public void set(StreamId last, StreamId maxDeleted, long added) {
         lastId = last;
         maxDeletedId = maxDeleted;
         entriesAdded = added;
     }
 
-    /** By name, in the order of their bytes. */
+    /** The consumer groups, sorted by the bytes of their names. */
     public Collection<StreamGroup> groups() {
         return Collections.unmodifiableCollection(groups.values());
     }
@@ -220,17 +218,17 @@ public final class StreamValue implements Value {
         return groups.remove(name) != null;
     }
 
-    /** Whether an entry at or behind that id was deleted, as far as that is known ({@code streamRangeHasTombstones}). */
+    /** Whether an entry at or after that id may have been deleted ({@code streamRangeHasTombstones}). */
     private boolean hasDeletedFrom(StreamId from) {
         return length > 0 && hasGaps() && from.compareTo(maxDeletedId) <= 0;
     }
 
-    /** Whether an entry at or behind the first one was deleted. */
+    /** Whether an entry at or after the first one was deleted. */
     private boolean hasGaps() {
         return !maxDeletedId.equals(StreamId.ZERO) && firstId.compareTo(maxDeletedId) <= 0;
     }
 
-    /** The number of the entry with that id since the stream began, {@link StreamGroup#UNKNOWN} if that cannot be told. */
+    /** How many entries were ever added up to and including that id; {@link StreamGroup#UNKNOWN} if that cannot be determined. */
     public long numberOf(StreamId id) {
         if (entriesAdded == 0) {
             return 0;
@@ -249,7 +247,7 @@ public final class StreamValue implements Value {
         return entriesAdded - length + (beyondFirst == 0 ? 1 : 0);
     }
 
-    /** A group got the entry with that id ({@code streamReplyWithRange}). */
+    /** Advances a group's last delivered id and read counter to the given entry ({@code streamReplyWithRange}). */
     public void deliver(StreamGroup group, StreamId id) {
         long read = group.entriesRead();
         if (read != StreamGroup.UNKNOWN && !hasDeletedFrom(id)) {
@@ -260,10 +258,7 @@ public final class StreamValue implements Value {
         group.readTo(id, read);
     }
 
-    /**
-     * Entries that a group has yet to read, empty if that cannot be told ({@code streamReplyWithCGLag}). Below 0 for a group whose counter
-     * was set too high.
-     */
+    /** How many entries a group has yet to read; empty if unknown ({@code streamReplyWithCGLag}). Below 0 for a group whose counter was set too high. */
     public OptionalLong lag(StreamGroup group) {
         if (entriesAdded == 0) {
             return OptionalLong.of(0);

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.resp.Decimal;
 
 /** A string. The bytes are never changed in place, so replies, snapshots and the replication stream may share them. */
 public class StringValue implements Value {
-    /** Longest string that redis-server keeps beside its header (OBJ_ENCODING_EMBSTR_SIZE_LIMIT, object.c). */
+    /** The longest string with the embstr encoding (OBJ_ENCODING_EMBSTR_SIZE_LIMIT, object.c). */
     private static final int EMBEDDED_LIMIT = 44;
 
     private static final int INTEGER_LIMIT = 20;

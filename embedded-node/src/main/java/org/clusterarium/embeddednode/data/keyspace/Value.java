@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.data.keyspace;
 
-/** A value of a key. Each data type has a class; who handles all types asks {@link #type()}. */
+/** The value of a key. Each data type has its own class; {@link #type()} distinguishes them. */
 public interface Value {
     ValueType type();
 
@@ -10,6 +10,6 @@ public interface Value {
     /** Bytes of memory the value takes, estimated, for MEMORY USAGE. */
     long memoryBytes();
 
-    /** A value of its own with the same content, for COPY; the value itself when it never changes in place. */
+    /** An independent copy, for COPY. An immutable value returns itself. */
     Value copy();
 }

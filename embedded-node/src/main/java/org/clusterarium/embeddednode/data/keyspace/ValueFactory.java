@@ -2,11 +2,11 @@ package org.clusterarium.embeddednode.data.keyspace;
 
 import org.clusterarium.embeddednode.config.NodeConfig;
 
-/** Makes empty values that change in place; they share a keyed hash and the limits of the compact forms. */
+/** Creates empty mutable values. They share one keyed hash function and the configured limits of the compact encodings. */
 public final class ValueFactory {
     final SipHash hash;
     final NodeConfig limits;
-    /** Most nodes never see an array, and need not search their keys for one. */
+    /** Whether an array was ever created. Most nodes have none, and can then skip searching their keys for one. */
     boolean hasMadeArray;
 
     ValueFactory(SipHash hash, NodeConfig limits) {
@@ -14,7 +14,7 @@ public final class ValueFactory {
         this.limits = limits;
     }
 
-    /** When small values change to their large form. */
+    /** The configuration that holds the size limits of the compact encodings. */
     public NodeConfig limits() {
         return limits;
     }
@@ -39,7 +39,11 @@ public final class ValueFactory {
         return new SortedSetValue(this);
     }
 
-    /** @param body as {@link ArrayValue#body()}; not copied */
+    /**
+     * Creates an array value.
+     *
+     * @param body see {@link ArrayValue#body()}; not copied
+     */
     public ArrayValue array(byte[] body) {
         hasMadeArray = true;
         return new ArrayValue(body);

@@ -16,8 +16,8 @@ import org.clusterarium.embeddednode.data.rdb.DumpPayload;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 
 /**
- * A dataset as the commands that make it ({@code rewriteAppendOnlyFileRio}), for {@code aof-use-rdb-preamble no}. Streams, whose groups have no
- * commands of their own for all they hold, are restored from payloads. So are arrays.
+ * Writes a dataset as the commands that recreate it ({@code rewriteAppendOnlyFileRio}), for {@code aof-use-rdb-preamble no}. Streams use RESTORE, because commands
+ * cannot recreate the whole state of their groups. Arrays use RESTORE too.
  */
 final class AofCommands implements DatasetParts {
     /** {@code AOF_REWRITE_ITEMS_PER_CMD}. */
@@ -110,6 +110,6 @@ final class AofCommands implements DatasetParts {
 
     @Override
     public void end() {
-        // Commands need no end.
+        // A file of commands has no trailer.
     }
 }

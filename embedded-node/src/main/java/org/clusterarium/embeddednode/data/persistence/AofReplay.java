@@ -86,7 +86,7 @@ final class AofReplay {
             summary.loadLibraries(functions);
             return summary.length();
         } catch (RdbFormatException e) {
-            // redis-check-aof --fix is no remedy for a sound file
+            // redis-check-aof --fix does not help with an intact file of a newer format
             throw e.kind() == RdbFormatException.Kind.NEWER
                     ? new CorruptAofException("Cannot load the append only file " + part.name() + ": " + e.getMessage())
                     : new CorruptAofException(part.name(), String.valueOf(e.getMessage()));
@@ -110,7 +110,7 @@ final class AofReplay {
         return transaction;
     }
 
-    /** A file that cannot be loaded, or is damaged in a way that must not be papered over. */
+    /** Thrown for an AOF file that cannot be loaded, or whose damage must not be ignored. */
     static final class CorruptAofException extends Exception {
         private static final long serialVersionUID = 1L;
 

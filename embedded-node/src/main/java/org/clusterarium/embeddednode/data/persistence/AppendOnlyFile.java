@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.rdb.DatasetParts;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 import org.jspecify.annotations.Nullable;
 
-/** What goes to the AOF, and when it is rewritten ({@code aof.c}). */
+/** Appends commands to the AOF and decides when to rewrite it ({@code aof.c}). */
 final class AppendOnlyFile {
     private static final int FAILURES_WITHOUT_DELAY = 3;
     private static final long FIRST_DELAY_MILLIS = 60_000;
@@ -39,7 +39,7 @@ final class AppendOnlyFile {
 
     private enum State {
         OFF,
-        /** There is no AOF until the rewrite is done; what is written meanwhile is part of it ({@code AOF_WAIT_REWRITE}). */
+        /** Waiting for the first rewrite, which creates the AOF. Writes made meanwhile become part of it ({@code AOF_WAIT_REWRITE}). */
         OPENING,
         ON
     }
@@ -59,7 +59,7 @@ final class AppendOnlyFile {
         node.emit(new Effect.AppendAof(bytes));
     }
 
-    /** An AOF was loaded and goes on. */
+    /** Continues appending to an AOF that was loaded at startup. */
     void loaded(StoredDataset dataset) {
         state = State.ON;
         for (StoredDataset.AofPart part : dataset.aof()) {
@@ -70,7 +70,7 @@ final class AppendOnlyFile {
         }
     }
 
-    /** Makes a new AOF of the dataset before anything else happens; without it the node must not go on. */
+    /** Writes a new AOF from the dataset synchronously. The node exits if that fails. */
     void startOver() {
         images.abandon();
         state = State.OPENING;
@@ -92,7 +92,11 @@ final class AppendOnlyFile {
         state = State.OFF;
     }
 
-    /** @param failure why nothing can be written now, null if it can */
+    /**
+     * Records the outcome of an AOF write.
+     *
+     * @param failure why it failed; null if it succeeded
+     */
     void written(@Nullable String failure) {
         writeFailure = failure;
     }
@@ -108,7 +112,7 @@ final class AppendOnlyFile {
         return state == State.OFF;
     }
 
-    /** As soon as no other image is being made; answers whether that is now. */
+    /** Starts a rewrite, or schedules it if another image is being written. Returns whether it started now. */
     boolean rewriteOrSchedule() {
         if (images.isBusy()) {
             schedule();
@@ -210,7 +214,7 @@ final class AppendOnlyFile {
         field(text, "aof_last_cow_size", 0);
     }
 
-    /** What INFO tells of an AOF that is on. */
+    /** Appends the AOF's size and buffer fields to INFO, unless the AOF is off. */
     void sizes(StringBuilder text) {
         if (state != State.OFF) {
             field(text, "aof_current_size", size);

@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.rdb.RdbWriter;
 public final class DatasetImage {
     private DatasetImage() {}
 
-    /** An image that tells from which point of which replication history it is. */
+    /** A complete RDB image that records the given replication id and offset. */
     public static byte[] of(NodeEnvironment node, String replicationId, long offset) {
         RdbWriter writer = new RdbWriter(node.config().get(Directives.RDBCOMPRESSION));
         describe(node, writer::aux);
@@ -23,7 +23,7 @@ public final class DatasetImage {
         return writer.finish();
     }
 
-    /** The beginning of an RDB file. */
+    /** Starts an RDB file with its AUX fields and function libraries. */
     static DatasetParts file(NodeEnvironment node) {
         RdbParts parts = begin(node);
         String id = node.replication().historyId();
@@ -35,7 +35,7 @@ public final class DatasetImage {
         return parts;
     }
 
-    /** The beginning of the base of an AOF. */
+    /** Starts the RDB base file of an AOF. */
     static DatasetParts base(NodeEnvironment node) {
         RdbParts parts = begin(node);
         parts.aux("aof-base", "1");

@@ -27,14 +27,14 @@ final class DatasetLoader {
         reader.authenticated = true;
     }
 
-    /** Keys of an RDB file that were stored, and that were left out because their time was over. */
+    /** How many keys of an RDB file were loaded, and how many were skipped because they had expired. */
     record Counts(long keys, long expired) {}
 
     Counts counts() {
         return new Counts(keysLoaded, keysExpired);
     }
 
-    /** What the files turned out to be. */
+    /** The result of loading the files. */
     enum Outcome {
         /** The files cannot be used; the reason is logged and the node asked to end. */
         FAILED,
@@ -44,7 +44,11 @@ final class DatasetLoader {
         LOADED_AOF_STARTS_OVER
     }
 
-    /** @param again whether the node runs already; it then keeps its replication history */
+    /**
+     * Loads the AOF or the RDB file.
+     *
+     * @param again whether the node is already running; it then keeps its replication history
+     */
     Outcome load(StoredDataset dataset, boolean again) {
         boolean appendOnly = again || node.config().get(Directives.APPENDONLY);
         if (appendOnly && !dataset.aof().isEmpty()) {
@@ -78,7 +82,7 @@ final class DatasetLoader {
         }
     }
 
-    /** A replica waits for its master's DEL; whether this node is one is not settled before its cluster part has its file. */
+    /** A loader that skips expired keys. A replica keeps them until its master's DEL; a cluster node knows its role only after loading its cluster file. */
     private KeyspaceVisitor skippingExpired() {
         KeyspaceVisitor keyspace = node.keyspace().loader();
         boolean keepsExpired = isReplica();

@@ -9,8 +9,8 @@ import org.clusterarium.embeddednode.data.rdb.DatasetParts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes files of the whole dataset, one at a time, as redis-server has one child process at a time: in parts between the commands of clients,
- * over a snapshot of the keyspace, the next part when the one before is written; or at once.
+ * Produces images of the whole dataset (RDB file or AOF base), one at a time, like redis-server's child process. A background image is built from a snapshot in
+ * parts, between client commands; each part follows once the previous one is written. An image can also be written synchronously.
  */
 final class Images {
     private static final int PART_BYTES = 128 * 1024;
@@ -65,12 +65,12 @@ final class Images {
         return work != null && work.purpose == purpose;
     }
 
-    /** Seconds that the image of that kind takes so far, -1 when there is none. */
+    /** How many seconds the image with that purpose has been in progress; -1 if there is none. */
     long seconds(Purpose purpose) {
         return work != null && work.purpose == purpose ? (node.nowMillis() - work.beganMillis) / 1000 : -1;
     }
 
-    /** Keys written and to be written of the image in progress. */
+    /** The progress of the current image: {@code [keys written, total keys]}. */
     long[] progress() {
         return work == null ? new long[] {0, 0} : new long[] {work.snapshot.visited(), work.keys};
     }
@@ -82,7 +82,7 @@ final class Images {
 
     private long lastBytes;
 
-    /** Ends what is in progress without a result. */
+    /** Cancels the image in progress, without calling its callback. */
     void abandon() {
         Work abandoned = work;
         if (abandoned != null) {
@@ -116,7 +116,7 @@ final class Images {
         }
     }
 
-    /** The last part is written. */
+    /** Called when the driver has written the previous part; produces the next one. */
     void written(long image) {
         if (work != null && work.number == image && !work.complete) {
             next(work);

@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.core.PersistenceService;
 import org.clusterarium.embeddednode.core.StoredDataset;
 import org.jspecify.annotations.Nullable;
 
-/** RDB and AOF of one node: what to write and when; the driver does the writing. */
+/** A node's RDB and AOF logic. It decides what to write and when; the driver does the I/O. */
 public final class PersistenceCore implements PersistenceService {
     private static final String UNSAVED =
             "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to"
@@ -36,7 +36,7 @@ public final class PersistenceCore implements PersistenceService {
     private boolean started;
     private DatasetLoader.Counts loaded = new DatasetLoader.Counts(0, 0);
 
-    /** The parts of the environment are asked for later only. */
+    /** Only stores the environment; its services are not used until after construction. */
     public PersistenceCore(NodeEnvironment node) {
         this.node = node;
         this.images = new Images(node);
@@ -241,7 +241,7 @@ public final class PersistenceCore implements PersistenceService {
             return caller != null;
         }
 
-        /** The driver has read the files. Without any, the keys stay. */
+        /** Loads the files that the driver has read. If there are none, the keys are kept and the command fails. */
         void found(StoredDataset dataset) {
             if (dataset.rdb() == null && dataset.aof().isEmpty()) {
                 end("The files are missing or cannot be read");

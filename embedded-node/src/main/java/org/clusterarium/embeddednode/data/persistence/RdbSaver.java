@@ -44,7 +44,7 @@ final class RdbSaver {
         return !lastSucceeded && hasSavePoints() && node.config().get(Directives.STOP_WRITES_ON_BGSAVE_ERROR);
     }
 
-    /** Writes before anything else happens, in place of what is being written; the consumer gets null, or why it failed. */
+    /** Saves synchronously, cancelling any image in progress. The callback gets null, or the reason for a failure. */
     void saveAtOnce(Consumer<@Nullable String> whenAnswered) {
         images.abandon();
         start(true, failure -> {
@@ -55,7 +55,7 @@ final class RdbSaver {
         });
     }
 
-    /** Writes while the node goes on; nothing else may be written. */
+    /** Starts a background save. No other image may be in progress. */
     void saveInBackground() {
         scheduled = false;
         long began = node.nowMillis();
@@ -68,7 +68,7 @@ final class RdbSaver {
         });
     }
 
-    /** As soon as nothing else is written. */
+    /** Schedules a background save for when no other image is in progress. */
     void schedule() {
         scheduled = true;
     }
@@ -112,7 +112,7 @@ final class RdbSaver {
         }
     }
 
-    /** Asked for ten times a second, and read again only when the directive has changed. */
+    /** The parsed {@code save} directive. It is cached, because this is called ten times a second. */
     private SavePoints savePoints() {
         String text = node.config().get(Directives.SAVE);
         if (!text.equals(savePointsText)) {

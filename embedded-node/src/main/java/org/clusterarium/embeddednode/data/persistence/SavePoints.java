@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 record SavePoints(List<Point> points) {
     record Point(long seconds, long changes) {}
 
-    /** Pairs of numbers; the configuration made sure that they are. Empty text: none. */
+    /** Parses pairs of numbers, which the configuration has already validated. Empty text gives no save points. */
     static SavePoints parse(String text) {
         List<Point> points = new ArrayList<>();
         String[] words = text.trim().split("\\s+");

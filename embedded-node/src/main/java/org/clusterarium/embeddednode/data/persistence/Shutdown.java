@@ -11,8 +11,8 @@ import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orderly end of a node ({@code prepareForShutdown}): writes wait, replicas get time to receive what they miss, the dataset is saved,
- * the process ends. A dataset that cannot be saved keeps the node alive, unless FORCE was said.
+ * Shuts a node down gracefully ({@code prepareForShutdown}): pauses writes, lets replicas catch up, saves the dataset and exits. If the save fails, the node keeps
+ * running unless FORCE was given.
  */
 final class Shutdown {
     private static final long WITHOUT_LIMIT = Long.MAX_VALUE / 2;
@@ -73,7 +73,7 @@ final class Shutdown {
         }
     }
 
-    /** SIGTERM. */
+    /** Starts a shutdown after SIGTERM. */
     void requested() {
         mode = Mode.BY_SAVE_POINTS;
         force = false;

@@ -18,7 +18,7 @@ final class ArrayReader {
     /** The last index that was inserted; -1 for none, which is no valid index. */
     private final long cursor;
 
-    /** Reads what stands before the elements. */
+    /** Reads the array's header. */
     ArrayReader(RdbInput in) {
         this.in = in;
         this.count = in.readLength();
@@ -29,7 +29,7 @@ final class ArrayReader {
         return count == 0;
     }
 
-    /** Finds the end of the array. */
+    /** Skips the elements and adds their estimated memory to {@code size}. */
     void skip(ValueSize size) {
         ArraySize array = new ArraySize(size);
         for (long left = count; left > 0; left--) {
@@ -44,7 +44,7 @@ final class ArrayReader {
         array.end();
     }
 
-    /** Parts that are equal for equal arrays, whether or not their server compresses strings. */
+    /** The decoded content for comparisons: equal arrays give equal lists, with or without string compression. */
     List<ByteBuffer> content() {
         List<ByteBuffer> parts = new ArrayList<>(List.of(part(cursor, 0, new byte[0])));
         for (long left = count; left > 0; left--) {

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 public final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final int AT_ONCE = 8;
-    /** By how many bytes follow ({@code crcspeed.c}): so the table look-ups for eight bytes do not wait for each other. */
+    /** Slice-by-8 tables, indexed by the number of bytes that follow ({@code crcspeed.c}). They make the eight look-ups independent. */
     private static final long[][] TABLES = tables();
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -20,7 +20,7 @@ public final class Crc64 {
         return of(0, bytes, offset, length);
     }
 
-    /** Checksum of bytes that have the first one, followed by a part of an array. */
+    /** Continues the checksum {@code before} with a part of an array. */
     static long of(long before, byte[] bytes, int offset, int length) {
         long crc = before;
         int i = offset;

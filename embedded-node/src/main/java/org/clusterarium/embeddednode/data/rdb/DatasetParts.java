@@ -2,17 +2,17 @@ package org.clusterarium.embeddednode.data.rdb;
 
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 
-/** A file with a whole dataset that is made piece by piece. */
+/** A serializer that produces a file of the whole dataset part by part. */
 public interface DatasetParts extends KeyspaceVisitor {
-    /** A library of functions; before the first key. */
+    /** Writes a function library; call it before the first key. */
     void library(byte[] code);
 
     /** Bytes that {@link #take} would give. */
     int pending();
 
-    /** The bytes made since the last time. */
+    /** Returns and clears the bytes produced since the last call. */
     byte[] take();
 
-    /** Makes what comes after the last key. */
+    /** Writes the file's trailer, after the last key. */
     void end();
 }

@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
-/** What DUMP answers and RESTORE takes: one value, version and checksum ({@code createDumpPayload}, {@code verifyDumpPayload}). */
+/** The payload format of DUMP and RESTORE: a value, the RDB version and a checksum ({@code createDumpPayload}, {@code verifyDumpPayload}). */
 public final class DumpPayload {
     private static final int VERSION_BYTES = 2;
     private static final int CHECKSUM_BYTES = 8;
@@ -16,7 +16,7 @@ public final class DumpPayload {
 
     private DumpPayload() {}
 
-    /** The payload of a value; with compression where {@code rdbcompression} says yes. */
+    /** The payload of a value; {@code compress} is the {@code rdbcompression} setting. */
     public static byte[] of(Value value, boolean compress) {
         RdbOutput out = new RdbOutput(compress);
         out.writeByte(ValueWriter.type(value));
@@ -24,14 +24,14 @@ public final class DumpPayload {
         return footed(out, ValueWriter.version(value));
     }
 
-    /** The payload of a value as a file has it, with the oldest version that has its form. */
+    /** The payload of a value's bytes from an RDB file, marked with the oldest RDB version that has its type. */
     static byte[] of(int type, byte[] body, int from, int length) {
         ByteBuffer payload = ByteBuffer.allocate(1 + length + FOOTER).order(ByteOrder.LITTLE_ENDIAN);
         payload.put((byte) type).put(body, from, length).putShort((short) RdbFormat.versionWith(type));
         return payload.putLong(Crc64.of(payload.array(), 0, payload.position())).array();
     }
 
-    /** Returns the payload with the oldest version that has its form: a server refuses newer versions, even for forms that it knows. */
+    /** The payload marked with the oldest RDB version that has its type. Servers refuse newer versions even for types that they know. */
     static byte[] withOldestVersion(byte[] payload) {
         return of(payload[0] & 0xff, payload, 1, payload.length - 1 - FOOTER);
     }
@@ -49,7 +49,7 @@ public final class DumpPayload {
         return footed(out, version);
     }
 
-    /** What FUNCTION DUMP answers for the code of those libraries. */
+    /** The payload of FUNCTION DUMP for the given library code. */
     public static byte[] ofFunctions(List<byte[]> libraries, boolean compress) {
         RdbOutput out = new RdbOutput(compress);
         libraries.forEach(code -> RdbWriter.writeLibrary(out, code));
@@ -79,7 +79,7 @@ public final class DumpPayload {
         return out.toArray();
     }
 
-    /** Whether version and checksum are right for a node that answers as that server. */
+    /** Whether the checksum is correct and the given server version can read the payload's RDB version. */
     public static boolean isIntact(byte[] payload, ServerVersion reader) {
         if (payload.length < FOOTER) {
             return false;
@@ -90,7 +90,7 @@ public final class DumpPayload {
                 && footer.readLittleEndian(CHECKSUM_BYTES) == Crc64.of(payload, 0, payload.length - CHECKSUM_BYTES);
     }
 
-    /** Whether every server from 7.0 on takes an intact payload, to which replicas and files may be given it as it is. */
+    /** Whether every server from 7.0 on accepts this intact payload, so that it can go to replicas and the AOF unchanged. */
     public static boolean isWidelyReadable(byte[] payload) {
         return version(payload) <= RdbFormat.VERSION_WITH_STREAMS;
     }
@@ -100,12 +100,12 @@ public final class DumpPayload {
         return (int) new RdbInput(payload, payload.length - FOOTER).readLittleEndian(VERSION_BYTES);
     }
 
-    /** Whether this program knows the form of the value in an intact payload. */
+    /** Whether this program knows the RDB type of the value in an intact payload. */
     static boolean isKnown(byte[] payload) {
         return RdbFormat.isKnown(payload[0] & 0xff, version(payload));
     }
 
-    /** Whether this program knows all forms of values in this version of the RDB format. */
+    /** Whether this program knows all value types of the given RDB version. */
     public static boolean isKnown(int version) {
         return RdbFormat.isKnown(version);
     }

@@ -3,26 +3,30 @@ package org.clusterarium.embeddednode.data.rdb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Reads the primitives from a file of any size, of which it holds a part, and counts the checksum of what was read. */
+/** Reads RDB primitives from a file of any size through a sliding buffer, and can compute the checksum of the bytes read. */
 final class FileInput extends RdbInput {
     private static final int DEFAULT_BYTES = 1 << 20;
-    /** Longer values are read again when they are wanted. */
+    /** The most bytes that {@link #keep} retains. Longer values are read from the file again when needed. */
     private static final int MAX_KEPT = 8 << 20;
 
     private static final int NOTHING = -1;
 
     private final RdbSource file;
     private final boolean sums;
-    /** Where the file stands that begins at the first byte held. */
+    /** The file offset of the buffer's first byte. */
     private long base;
-    /** First byte that must stay, or {@link #NOTHING}. */
+    /** The buffer index of the first byte to retain, or {@link #NOTHING}. */
     private int kept = NOTHING;
-    /** Bytes before it are in the checksum. */
+    /** The buffer index up to which bytes are included in the checksum. */
     private int summed;
 
     private long checksum;
 
-    /** @param sums whether there will be a {@link #checksum} */
+    /**
+     * Creates the input.
+     *
+     * @param sums whether to compute the {@link #checksum}
+     */
     FileInput(RdbSource file, boolean sums) {
         super(new byte[DEFAULT_BYTES], 0, 0);
         this.file = file;
@@ -34,12 +38,12 @@ final class FileInput extends RdbInput {
         return base + position;
     }
 
-    /** What is read from now on stays, unless it becomes too long. */
+    /** Retains the bytes read from now on in the buffer, up to {@link #MAX_KEPT}. */
     void keep() {
         kept = position;
     }
 
-    /** Whether all is there that was read since {@link #keep}. */
+    /** Whether all bytes read since {@link #keep} are still in the buffer. */
     boolean isKept() {
         return kept != NOTHING;
     }
@@ -63,9 +67,9 @@ final class FileInput extends RdbInput {
     }
 
     /**
-     * Reads on without understanding the bytes, until it has passed a checksum of all that came before. The CRC of data and their checksum is 0.
+     * Scans ahead without parsing, and returns whether it finds a checksum of all preceding bytes. The CRC of data plus their checksum is 0.
      *
-     * @param mayLackChecksum whether the end of a file from a server with {@code rdbchecksum no} also counts
+     * @param mayLackChecksum whether to also accept a file that ends in eight zero bytes, as with {@code rdbchecksum no}
      */
     boolean reachesChecksum(boolean mayLackChecksum) {
         long sum = checksum();
@@ -77,7 +81,7 @@ final class FileInput extends RdbInput {
         return sum == 0 || mayLackChecksum && lastEight == 0;
     }
 
-    /** Reads bytes that may be gone already. */
+    /** Reads bytes directly from the file, bypassing the buffer. */
     void read(long offset, byte[] into, int length) throws IOException {
         int done = 0;
         while (done < length) {
@@ -146,7 +150,7 @@ final class FileInput extends RdbInput {
         }
     }
 
-    /** Where a byte that is held lies in the array. */
+    /** The buffer index of a file offset that is in the buffer. */
     int indexOf(long offset) {
         return (int) (offset - base);
     }

@@ -2,10 +2,10 @@ package org.clusterarium.embeddednode.data.rdb;
 
 /** Decompression of LZF, the format of long strings in RDB files ({@code lzf_d.c}). */
 final class Lzf {
-    /** No two or three bytes of input ever stand for more than this many bytes of output. */
+    /** The longest back-reference: two or three input bytes expand to at most this many bytes. */
     static final int LONGEST_COPY = 264;
 
-    /** Lower control bytes stand before bytes that are not compressed. */
+    /** The lowest control byte of a back-reference; lower ones introduce literal bytes. */
     static final int FIRST_COPY = 32;
 
     private Lzf() {}

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compression to LZF, the other side of {@link Lzf}: runs of up to 32 plain bytes, and copies of 3 to 264 bytes from up to 8192 bytes before.
- * An object is used for many strings, which saves the table of places.
+ * LZF compression, the inverse of {@link Lzf}: literal runs of up to 32 bytes, and copies of 3 to 264 bytes from up to 8192 bytes back. One instance serves many
+ * strings, so its hash table is reused.
  */
 final class LzfCompressor {
     private static final int LONGEST_RUN = 32;
@@ -15,7 +15,7 @@ final class LzfCompressor {
     private static final int FEWEST_PLACES = 1 << 8;
     private static final int LONG_COPY = 7;
 
-    /** Where three bytes were seen last, counted from the first byte of the first string; what is before the current string is no longer valid. */
+    /** Hash table of the last position of each 3-byte sequence. Positions count on across strings; those before the current string are invalid. */
     private int[] places = {};
 
     private int base = 1;
@@ -26,8 +26,8 @@ final class LzfCompressor {
     /**
      * Compresses a string.
      *
-     * @param limit most bytes the result may have
-     * @return the compressed bytes, null when they would be more
+     * @param limit the maximum size of the result
+     * @return the compressed bytes; null if they would exceed the limit
      */
     byte @Nullable [] compress(byte[] in, int limit) {
         prepare(in.length, limit);
@@ -54,7 +54,7 @@ final class LzfCompressor {
         written = 1;
     }
 
-    /** Writes a copy if the bytes from here on were there before; answers how many it stands for, 0 for none. */
+    /** Writes a back-reference if the bytes at this position occurred before. Returns its length, or 0 if there is no match. */
     private int copyLength(byte[] in, int at) {
         int place = place(in, at);
         int from = places[place] - base;
@@ -105,7 +105,7 @@ final class LzfCompressor {
         return 1;
     }
 
-    /** Writes how long the run was before its bytes, or takes the place kept for that away. */
+    /** Ends a literal run: writes its length into the reserved control byte, or drops that byte if the run is empty. */
     private void endRun() {
         if (run == 0) {
             written--;

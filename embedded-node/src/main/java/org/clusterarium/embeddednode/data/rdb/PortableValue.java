@@ -13,21 +13,25 @@ import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.model.keyspace.KeyType;
 
 /**
- * A value in a form that an older server, or another product, takes by RESTORE.
+ * A value in a form that RESTORE accepts on an older server or another product.
  *
- * @param payload for RESTORE
- * @param expiries of the fields of a hash that the payload does not have; HPEXPIREAT sets them
+ * @param payload the payload for RESTORE
+ * @param expiries hash field expiries that the payload lacks; set them with HPEXPIREAT
  */
 public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
-    /** @param atMillis Unix time */
+    /**
+     * The expiry of one hash field.
+     *
+     * @param atMillis Unix time
+     */
     public record FieldExpiry(byte[] field, long atMillis) {}
 
     /**
-     * Converts a value only if the server cannot take it as it is. A form that is not known here is passed on unread.
+     * Converts a payload only if the target server cannot read it as it is. An unknown RDB type is passed on unchanged.
      *
-     * @param dumped by any server
-     * @param reads whether the server knows a version of the format
-     * @throws RdbFormatException if the server cannot take the value, and this program cannot convert it
+     * @param dumped a DUMP payload from any server
+     * @param reads whether the target reads a given RDB version
+     * @throws RdbFormatException if the target cannot read the value, and this program cannot convert it
      */
     public static PortableValue of(byte[] dumped, IntPredicate reads) {
         int type = dumped[0] & 0xff;
@@ -51,12 +55,12 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
         return new PortableValue(DumpPayload.of(value, false), expiries);
     }
 
-    /** Whether only a server with the same module can take the value. */
+    /** Whether the value has a module type, which only a server with the same module can restore. */
     public static boolean isOfModule(byte[] dumped) {
         return RdbFormat.keyType(dumped[0] & 0xff) == KeyType.MODULE;
     }
 
-    /** Whether it is an array of Redis 8.8, which no other type can stand for. */
+    /** Whether the value is a Redis 8.8 array, which cannot be converted to another type. */
     public static boolean isArray(byte[] dumped) {
         return dumped[0] == RdbFormat.TYPE_ARRAY && DumpPayload.isKnown(dumped);
     }

@@ -19,8 +19,8 @@ import org.clusterarium.model.keyspace.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RDB file of any size, read key by key. Values are not decoded, but handed on as DUMP would answer them. Takes a few megabytes of memory, and more
- * only for a string that is longer. Not for several threads.
+ * Reads an RDB file of any size key by key. Values are not decoded but provided as DUMP payloads. Needs a few megabytes of memory, more only for a longer string.
+ * Not thread-safe.
  */
 public final class RdbFile {
     /** Part of a long value that is read at once. */
@@ -71,7 +71,7 @@ public final class RdbFile {
     /**
      * Opens a file.
      *
-     * @param checks whether the checksum is counted, which takes time
+     * @param checks whether to verify the checksum, which takes time
      * @throws RdbFormatException if it is no RDB file
      */
     public static RdbFile open(RdbSource source, boolean checks) throws IOException {
@@ -86,7 +86,7 @@ public final class RdbFile {
      * Goes to the next key.
      *
      * @return false at the end
-     * @throws RdbFormatException if the file is damaged, or has a form of value that is not known here. Only the checksum tells these apart
+     * @throws RdbFormatException if the file is damaged, or has an unknown value type. Only the checksum distinguishes the two cases
      */
     public boolean next() throws IOException {
         try {
@@ -118,7 +118,7 @@ public final class RdbFile {
         }
     }
 
-    /** An append-only file has commands, and timestamps between them. */
+    /** Throws if a command or a timestamp annotation comes next, which means that this is an append-only file. */
     private void requireNoCommand() {
         int next = in.peek();
         if (next == '*' || next == '#') {
@@ -198,14 +198,14 @@ public final class RdbFile {
 
     private void checkSum() {
         long expected = checks ? in.checksum() : 0;
-        // files before version 5 have none, and 0 stands for a server that does not count it
+        // files before version 5 have no checksum, and 0 means that the server did not compute one
         long stored = version < 5 ? 0 : in.readLittleEndian(8);
         if (checks && stored != 0 && stored != expected) {
             throw in.damaged("Wrong RDB checksum");
         }
     }
 
-    /** What the server has noted so far, such as {@code used-mem}. */
+    /** The AUX fields read so far, such as {@code used-mem}. */
     public Map<String, String> aux() {
         return Collections.unmodifiableMap(aux);
     }
@@ -237,7 +237,7 @@ public final class RdbFile {
         return RdbFormat.keyType(type);
     }
 
-    /** What the value consists of; changes with the next key. */
+    /** The size statistics of the current value. The object is reused for the next key. */
     public ValueSize size() {
         return size;
     }
@@ -251,7 +251,7 @@ public final class RdbFile {
         return expireAtMillis != KeyspaceVisitor.NO_EXPIRY;
     }
 
-    /** Unix time; only of a key that {@link #expires}. */
+    /** The key's expiry as Unix time; valid only if it {@link #expires}. */
     public long expireAtMillis() {
         return expireAtMillis;
     }
@@ -266,7 +266,7 @@ public final class RdbFile {
         return end - start;
     }
 
-    /** Name of the module's data type; null for a value of the server itself. */
+    /** The name of the value's module type; null for a built-in type. */
     public @Nullable String module() throws IOException {
         if (type != RdbFormat.TYPE_MODULE) {
             return null;
@@ -282,7 +282,7 @@ public final class RdbFile {
         return name.reverse().toString();
     }
 
-    /** The value if it is a string that takes no more than so many bytes of the file; otherwise null. */
+    /** The value if it is a string of at most {@code maxBytes} bytes in the file; otherwise null. */
     public byte @Nullable [] text(int mostBytes) {
         if (type != RdbFormat.TYPE_STRING || end - start > mostBytes || !in.isKept()) {
             return null;
@@ -291,7 +291,7 @@ public final class RdbFile {
         return new RdbInput(in.bytes, from, from + (int) valueBytes()).readString();
     }
 
-    /** The value as DUMP would answer it. Only for values below 2 GB, see {@link #valueBytes}. */
+    /** The value as a DUMP payload. Only for values below 2 GB; see {@link #valueBytes}. */
     public byte[] payload() throws IOException {
         byte[] value = new byte[(int) valueBytes()];
         if (in.isKept()) {
@@ -302,16 +302,16 @@ public final class RdbFile {
         return DumpPayload.of(type, value, 0, value.length);
     }
 
-    /** Takes what a buffer has, and gives another one that is empty. */
+    /** Sends a filled buffer and returns an empty one. */
     @FunctionalInterface
     public interface Outlet {
         CommandBuffer send(CommandBuffer full) throws IOException;
     }
 
     /**
-     * Writes the value as RESTORE takes it, as one argument.
+     * Writes the value as the payload argument of RESTORE.
      *
-     * @param outlet for a value that is too long for the memory
+     * @param outlet receives the filled buffers of a value that is too large to keep in memory
      * @return the buffer in which the argument ends
      */
     public CommandBuffer payload(CommandBuffer first, Outlet outlet) throws IOException {

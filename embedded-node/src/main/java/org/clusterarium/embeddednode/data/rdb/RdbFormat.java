@@ -8,7 +8,7 @@ import org.clusterarium.model.keyspace.KeyType;
 /** Numbers of the RDB format ({@code rdb.h}). */
 final class RdbFormat {
     static final int MAGIC_LENGTH = 9;
-    /** What every server from 5.0 on reads. */
+    /** The RDB version that every server from 5.0 on reads. */
     static final int VERSION_WRITTEN = 9;
     /** First version that has {@link #TYPE_STREAM_2}. */
     static final int VERSION_WITH_STREAMS = 10;
@@ -18,19 +18,19 @@ final class RdbFormat {
     static final int VERSION_OF_REDIS_8_6 = 13;
     /** The RDB version of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
     static final int VERSION_OF_REDIS_8_8 = 14;
-    /** Newest version that Valkey shares with redis-server; between this and its own one it reads nothing. */
+    /** The newest RDB version that Valkey shares with redis-server. Valkey reads no version between this and its own. */
     static final int VERSION_SHARED = 11;
     /** Valkey's own version, which has {@link #TYPE_HASH_2}. */
     static final int VERSION_OF_VALKEY = 80;
 
     /** Valkey's opcode for a slot that is being imported. */
     static final int SLOT_IMPORT = 0xf3;
-    /** The opcode of redis-server for what modules keep with a key. It has the number of {@link #SLOT_IMPORT}. */
+    /** redis-server's opcode for module metadata of a key. It has the same number as {@link #SLOT_IMPORT}. */
     static final int KEY_METADATA = SLOT_IMPORT;
 
     static final int SLOT_INFO = 0xf4;
     static final int FUNCTION = 0xf5;
-    /** What a module keeps beside its values. */
+    /** The opcode for module data that belongs to no key. */
     static final int MODULE_AUX = 0xf7;
 
     static final int IDLE = 0xf8;
@@ -68,9 +68,9 @@ final class RdbFormat {
 
     static final int TYPE_HASH_FIELD_TTL = 24;
     static final int TYPE_HASH_LISTPACK_FIELD_TTL = 25;
-    /** With the ids of messages that idempotent producers have sent. */
+    /** A stream that also stores the message ids of idempotent producers. */
     static final int TYPE_STREAM_4 = 26;
-    /** With the pending entries that XNACK has released. */
+    /** A stream that also stores the pending entries released by XNACK. */
     static final int TYPE_STREAM_5 = 27;
 
     static final int TYPE_ARRAY = 28;
@@ -85,24 +85,24 @@ final class RdbFormat {
 
     private RdbFormat() {}
 
-    /** Whether a node reads that version. As redis-server 7.0 it reads the newer ones too, as far as it has what is in them. */
+    /** Whether a node that emulates the given server reads that RDB version. As redis-server 7.0 it also reads newer versions, if it supports their content. */
     static boolean isRead(long version, ServerVersion reader) {
         return reader.isValkey()
                 ? version <= VERSION_SHARED || version == VERSION_OF_VALKEY
                 : version <= VERSION_OF_REDIS_8_8;
     }
 
-    /** Whether this program knows all forms of values that this version has. */
+    /** Whether this program knows all value types of the given RDB version. */
     static boolean isKnown(int version) {
         return version <= VERSION_OF_REDIS_8_8 || version == VERSION_OF_VALKEY;
     }
 
-    /** Whether the number of a form means what it means here. A later Valkey can give the numbers of redis-server to other forms. */
+    /** Whether this program knows the type number in that RDB version. A later Valkey may reuse redis-server's numbers for other types. */
     static boolean isKnown(int type, int version) {
         return type <= TYPE_HASH_2 || version <= VERSION_OF_VALKEY && type >= TYPE_HASH_FIELD_TTL && type <= TYPE_ARRAY;
     }
 
-    /** The oldest version that has this form of a value, which must be known here. */
+    /** The oldest RDB version that has the given type, which must be a known one. */
     static int versionWith(int type) {
         return switch (type) {
             case TYPE_HASH_LISTPACK, TYPE_ZSET_LISTPACK, TYPE_QUICKLIST, TYPE_STREAM_2 -> VERSION_WITH_STREAMS;
@@ -115,7 +115,7 @@ final class RdbFormat {
         };
     }
 
-    /** The type of a value in any of its forms. */
+    /** The data type that an RDB type number encodes. */
     static KeyType keyType(int type) {
         return switch (type) {
             case TYPE_STRING -> KeyType.STRING;
@@ -129,7 +129,7 @@ final class RdbFormat {
         };
     }
 
-    /** The beginning of an image of that version. */
+    /** The magic header of an image with that RDB version. */
     static byte[] magic(int version) {
         String text = version >= VERSION_OF_VALKEY ? "VALKEY%03d" : "REDIS%04d";
         return String.format(Locale.ROOT, text, version).getBytes(StandardCharsets.US_ASCII);

@@ -7,17 +7,21 @@ public final class RdbFormatException extends RuntimeException {
     /** Why a file cannot be read. */
     public enum Kind {
         DAMAGED,
-        /** It has a form of value that the reader does not know or cannot store, and no sign of damage. */
+        /** The file shows no damage, but has a value type that the reader does not know or cannot store. */
         NEWER,
         /** It is an append-only file or a part of one, so some keys exist only as commands. */
         APPEND_ONLY,
-        /** By gzip. */
+        /** The file is compressed with gzip. */
         COMPRESSED
     }
 
     private final Kind kind;
 
-    /** @param offset position in the image, in bytes */
+    /**
+     * Reports a damaged image.
+     *
+     * @param offset the position in the image, in bytes
+     */
     public RdbFormatException(String what, long offset) {
         this(Kind.DAMAGED, what + " at offset " + offset);
     }

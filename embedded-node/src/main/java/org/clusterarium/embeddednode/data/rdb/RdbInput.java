@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Reads the primitives of the RDB format from an array; every read checks that the bytes are there. */
 class RdbInput {
-    /** Shorter ones are in a file as 32 bits. */
+    /** Numbers with fewer digits are stored as integers of up to 32 bits, not as text. */
     private static final int SHORTEST_LONG_NUMBER = 10;
 
     /** In bytes: {@code proto-max-bulk-len}, by default. */
@@ -16,7 +16,7 @@ class RdbInput {
     byte[] bytes;
     int end;
     int position;
-    /** What {@link #skipPacked} has read. */
+    /** The entry count that {@link #skipPacked} read last. */
     long entries;
 
     RdbInput(byte[] bytes, int offset) {
@@ -66,7 +66,7 @@ class RdbInput {
         };
     }
 
-    /** A number of items. Every item takes at least a byte, so that a larger number is damage. */
+    /** Reads an item count. Each item takes at least one byte, so a count above the remaining bytes means damage. */
     long readItemCount() {
         long items = readLength();
         if (items > remaining()) {
@@ -91,7 +91,7 @@ class RdbInput {
         return value;
     }
 
-    /** A length that is read as a count: any 64 bits, negative ones standing for large unsigned numbers. */
+    /** Reads a length-encoded unsigned 64-bit number; large values come back negative. */
     long readUnsigned() {
         need(1);
         if ((bytes[position] & 0xff) == RdbFormat.LENGTH_64_BITS) {
@@ -168,7 +168,7 @@ class RdbInput {
         position += (int) count;
     }
 
-    /** Returns the length that the string has when it is unpacked. */
+    /** Skips a string and returns its decoded length. */
     long skipString() {
         need(1);
         int first = bytes[position] & 0xff;
@@ -192,7 +192,7 @@ class RdbInput {
         };
     }
 
-    /** Passes over a short string that is no number, and returns its length; negative if something else comes next. */
+    /** Skips a short string that cannot be a number and returns its length; negative if something else comes next. */
     int skipShort() {
         need(2);
         int length = bytes[position];
@@ -206,7 +206,7 @@ class RdbInput {
         return length;
     }
 
-    /** Reads how long a compressed string is when it is unpacked. No string shrinks further than this. */
+    /** Reads the decompressed length of an LZF string, and rejects a length that LZF could not produce. */
     private long plainLength(long compressed) {
         long plain = readLength();
         if (plain / Lzf.LONGEST_COPY > compressed) {
@@ -215,7 +215,7 @@ class RdbInput {
         return plain;
     }
 
-    /** Whether a server would keep the string that comes next as a number. Only long numbers are in a file as text. */
+    /** Whether a server would store the next string as an integer. In a file, only numbers beyond 32 bits are text. */
     boolean isNumberNext() {
         need(1);
         int length = bytes[position] & 0xff;
@@ -232,10 +232,10 @@ class RdbInput {
     }
 
     /**
-     * Passes over a packed value, and reads how many entries its head tells.
+     * Skips a packed value such as a listpack, and stores the entry count from its header in {@link #entries}.
      *
-     * @param at where the number stands in the value when it is unpacked
-     * @return the length that the value has when it is unpacked
+     * @param at the offset of the count in the decompressed value
+     * @return the decompressed length
      */
     long skipPacked(int at, int width) {
         need(1);
@@ -247,7 +247,7 @@ class RdbInput {
         if (!isCompressed) {
             entries = plain < at + width ? 0 : number(bytes, position + at, width);
         } else if (length > at + width && bytes[position] >= at + width - 1 && bytes[position] < Lzf.FIRST_COPY) {
-            // the compressed data begin with so many bytes as they are
+            // the compressed data begin with a literal run that covers the count
             entries = number(bytes, position + 1 + at, width);
         } else {
             need(length);
@@ -267,9 +267,9 @@ class RdbInput {
     }
 
     /**
-     * Reads the length of a string that is in the file as it is. All its bytes are then held, from the position on.
+     * Reads the length of an unencoded string and makes all its bytes available in the buffer, from the position on.
      *
-     * @return negative if it is encoded; then nothing was read
+     * @return the length; negative if the string is encoded, in which case nothing was read
      */
     int plainLength() {
         need(1);

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A growing buffer that writes the primitives of the RDB format ({@code rdbSaveLen}, {@code rdbSaveRawString}). */
 final class RdbOutput {
-    /** Shorter strings are not worth it ({@code rdbSaveRawString}). */
+    /** Strings up to this length are not worth compressing ({@code rdbSaveRawString}). */
     private static final int LONGEST_UNCOMPRESSED = 20;
-    /** A compressed string must be shorter by more than what announces it takes ({@code rdbSaveLzfStringObject}). */
+    /** The bytes that compression must save to make up for its header ({@code rdbSaveLzfStringObject}). */
     private static final int MIN_GAIN = 4;
 
     private final @Nullable LzfCompressor compressor;
@@ -21,12 +21,16 @@ final class RdbOutput {
         this(false);
     }
 
-    /** @param compress whether strings of more than 20 bytes are compressed where it helps ({@code rdbcompression}) */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param compress whether strings of more than 20 bytes are compressed where it helps ({@code rdbcompression})
+     */
     RdbOutput(boolean compress) {
         compressor = compress ? new LzfCompressor() : null;
     }
 
-    /** An empty buffer that compresses as this one. */
+    /** A new empty buffer with the same compression setting. */
     RdbOutput another() {
         return new RdbOutput(compressor != null);
     }
@@ -48,7 +52,7 @@ final class RdbOutput {
         return Crc64.of(before, buffer, 0, length);
     }
 
-    /** Takes everything away. */
+    /** Returns the content and empties the buffer. */
     byte[] drain() {
         byte[] all = toArray();
         length = 0;
@@ -66,7 +70,7 @@ final class RdbOutput {
         }
     }
 
-    /** A length, or any 64 bits. */
+    /** Writes a length, or any unsigned 64-bit number, in the length encoding. */
     void writeLength(long value) {
         if (value >= 0 && value < 1 << 6) {
             writeByte((int) value);

@@ -7,8 +7,8 @@ import org.clusterarium.embeddednode.data.keyspace.Keyspace;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 
 /**
- * An RDB image made piece by piece ({@code rdbSaveRio}): first {@link #aux}, then the keys in any order of databases, then {@link #end}. It has
- * the version of the server that the node answers as, since what comes later is not known when the version is written. With an array among the keys, it has that of Redis 8.8.
+ * Writes an RDB image part by part ({@code rdbSaveRio}): first {@link #aux}, then the keys in any database order, then {@link #end}. The header is written before
+ * the values are known, so it has the emulated server's RDB version. If any key is an array, it has that of Redis 8.8.
  */
 public final class RdbParts implements DatasetParts {
     private final Keyspace sizes;
@@ -20,7 +20,7 @@ public final class RdbParts implements DatasetParts {
     /**
      * Begins an image.
      *
-     * @param sizes tells how many keys to expect, a hint for readers
+     * @param sizes provides the key counts, which are a hint for readers
      * @param compress whether long strings are compressed
      */
     public RdbParts(Keyspace sizes, boolean compress) {
@@ -39,7 +39,7 @@ public final class RdbParts implements DatasetParts {
         };
     }
 
-    /** A piece of information about the file; readers ignore those they do not know. */
+    /** Writes an AUX field; readers ignore fields that they do not know. */
     public void aux(String name, String value) {
         out.writeByte(RdbFormat.AUX);
         out.writeString(name);

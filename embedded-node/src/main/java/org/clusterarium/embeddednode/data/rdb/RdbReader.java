@@ -18,7 +18,7 @@ import org.clusterarium.model.text.KeyName;
 
 /** Reads an RDB image of any server up to redis 8.8 and, for a node that answers as Valkey, Valkey 9 ({@code rdbLoadRio}). */
 public final class RdbReader {
-    /** Most databases a server can have; a larger number in a file is damage. */
+    /** The maximum number of databases; a larger database number in a file means damage. */
     private static final int MAX_DATABASES = 1 << 20;
 
     private static final String REDIS = "REDIS";
@@ -47,7 +47,7 @@ public final class RdbReader {
      */
     public record Summary(Map<String, String> aux, List<byte[]> libraries, int length) {
         /**
-         * Gives a node the libraries in place of its own.
+         * Replaces a node's function libraries with those of the image.
          *
          * @throws RdbFormatException if one cannot be loaded
          */
@@ -71,7 +71,7 @@ public final class RdbReader {
     }
 
     /**
-     * Reads an image, telling its keys to the visitor.
+     * Reads an image, passing its keys to the visitor.
      *
      * @throws RdbFormatException if the image is damaged, newer than understood, or holds a type of value not supported
      */
@@ -128,7 +128,7 @@ public final class RdbReader {
         }
     }
 
-    /** Name of the migration and ranges of slots. */
+    /** Skips Valkey's record of a slot import: the migration's name and its slot ranges. */
     private void skipSlotImport() {
         if (startsWith(bytes, REDIS)) {
             throw new RdbFormatException("Metadata of modules are not supported", input.position());

@@ -2,9 +2,9 @@ package org.clusterarium.embeddednode.data.rdb;
 
 import java.io.IOException;
 
-/** Where an RDB image lies that is too large for the memory, such as a file. */
+/** Random access to an RDB image that may be too large for memory, such as a file. */
 public interface RdbSource {
-    /** In bytes. */
+    /** The image's size in bytes. */
     long size() throws IOException;
 
     /**

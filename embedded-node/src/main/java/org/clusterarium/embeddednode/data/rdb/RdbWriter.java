@@ -13,21 +13,25 @@ public final class RdbWriter implements KeyspaceVisitor {
 
     private int version = RdbFormat.VERSION_WRITTEN;
 
-    /** @param compress whether long strings are compressed ({@code rdbcompression}) */
+    /**
+     * Starts an image.
+     *
+     * @param compress whether long strings are compressed ({@code rdbcompression})
+     */
     public RdbWriter(boolean compress) {
         database = new RdbOutput(compress);
         byte[] magic = RdbFormat.magic(version);
         image.writeRaw(magic, 0, magic.length);
     }
 
-    /** A piece of information about the file; readers ignore those they do not know. */
+    /** Writes an AUX field; readers ignore fields that they do not know. */
     public void aux(String name, String value) {
         image.writeByte(RdbFormat.AUX);
         image.writeString(name);
         image.writeString(value);
     }
 
-    /** A library of functions; before the first key. They came with the same version as the streams that are written. */
+    /** Writes a function library; call it before the first key. Libraries need RDB version 10, as the streams written here do. */
     public void library(byte[] code) {
         writeLibrary(image, code);
         version = RdbFormat.VERSION_WITH_STREAMS;

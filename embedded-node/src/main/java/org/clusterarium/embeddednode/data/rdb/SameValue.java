@@ -15,20 +15,24 @@ import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 
 /**
- * Whether two servers hold the same value. Payloads of DUMP tell the version of their server, and list the members of large sets and hashes in an
- * order that is another one in every process.
+ * Compares two DUMP payloads by content. Their bytes can differ for equal values: they carry the server's RDB version, and large sets and hashes have a different
+ * order in each process.
  */
 public final class SameValue {
     private static final int FOOTER = 10;
 
     private SameValue() {}
 
-    /** False also for values that differ only in what cannot be read here, such as those of modules. */
+    /** Whether two payloads hold the same value. Values that cannot be decoded, such as those of modules, count as equal only if their bytes are. */
     public static boolean in(byte[] one, byte[] other) {
         return in(one, other, true);
     }
 
-    /** @param withFieldExpiry whether the fields of hashes must expire at the same times */
+    /**
+     * Whether two payloads hold the same value.
+     *
+     * @param withFieldExpiry whether hash fields must also expire at the same times
+     */
     public static boolean in(byte[] one, byte[] other, boolean withFieldExpiry) {
         if (one.length <= FOOTER || other.length <= FOOTER) {
             return false;
@@ -49,7 +53,7 @@ public final class SameValue {
         }
     }
 
-    /** Whether it proves a difference if {@link #in} is false. It does not if one is a value of a module, or has a form that is newer than this program. */
+    /** Whether both payloads can be decoded, so that false from {@link #in} proves a difference. Module values and unknown types cannot. */
     public static boolean canCompare(byte[] one, byte[] other) {
         return isReadable(one) && isReadable(other);
     }
@@ -82,7 +86,7 @@ public final class SameValue {
         return parts;
     }
 
-    /** Without what differs even between a master and its replica: when consumers were seen, and how the entries are packed. */
+    /** A stream's comparable content. Leaves out what differs even between master and replica: consumers' seen times and the packing of entries. */
     private static List<ByteBuffer> content(StreamValue stream) {
         List<ByteBuffer> parts = new ArrayList<>(List.of(named(new byte[0], stream.lastId())));
         stream.forward(StreamId.ZERO, StreamId.MAX, entry -> {

@@ -20,7 +20,7 @@ final class StreamReader {
     private final int type;
     private final StreamValue stream;
 
-    /** Delivered and not acknowledged, as the group tells it before the consumers do. */
+    /** A pending entry from the group's list, which the file stores before the consumers that own the entries. */
     private record Delivery(StreamId id, long millis, long times) {}
 
     StreamReader(RdbInput in, int type, ValueFactory values) {
@@ -63,7 +63,7 @@ final class StreamReader {
         return stream;
     }
 
-    /** How long and how many ids of messages are remembered, those ids with their entries for each producer, and two counters. */
+    /** Skips the state of idempotent producers: two retention limits, each producer's message ids with their entry ids, and two counters. */
     private void skipProducers() {
         in.readUnsigned();
         in.readUnsigned();

@@ -38,9 +38,9 @@ final class ValueReader {
     }
 
     /**
-     * Reads a value; null for an empty one, which cannot be: servers skip such a key ({@code RDB_LOAD_ERR_EMPTY_KEY}).
+     * Reads a value. Returns null for an empty collection; servers skip such keys ({@code RDB_LOAD_ERR_EMPTY_KEY}).
      *
-     * @throws RdbFormatException if it is damaged, or of a kind that is not kept here
+     * @throws RdbFormatException if it is damaged, or of a type that this node cannot store
      */
     @Nullable
     Value read(int type) {
@@ -169,7 +169,7 @@ final class ValueReader {
         return pairs.isEmpty() ? null : hash;
     }
 
-    /** Reads a hash as redis-server writes it: times are relative to the first one, 1 for that itself and 0 for none. */
+    /** Reads a hash with field expiry in redis-server's format: each time is stored as its offset from the earliest expiry plus 1; 0 means none. */
     private @Nullable Value fieldsWithExpiry() {
         long first = in.readLittleEndian(8);
         long items = in.readItemCount();
@@ -230,7 +230,7 @@ final class ValueReader {
         return value;
     }
 
-    /** Better no hash than one whose fields never go away. */
+    /** Rejects a negative expiry, and any field expiry if the emulated version lacks the feature: such fields would never expire. */
     private void mustKnowExpiry(long expireAt) {
         if (!values.limits().get(Directives.ANSWER_AS).isNewerThanRedis7()) {
             throw in.damaged("Hashes whose fields expire are not supported");
@@ -278,7 +278,7 @@ final class ValueReader {
 
         private ScoreText() {}
 
-        /** A score behind a byte with its length. */
+        /** Reads a score that is preceded by a length byte. */
         static double read(RdbInput in) {
             int length = in.readByte();
             return switch (length) {

@@ -16,19 +16,27 @@ final class ValueSkipper {
     private static final int MODULE_DOUBLE = 4;
     private static final int MODULE_STRING = 5;
 
-    /** Scores from here on are infinite or no number, and no text follows. */
+    /** Length bytes from this value on stand for NaN or infinity; no score text follows. */
     private static final int SCORES_WITHOUT_TEXT = 253;
 
     private final RdbInput in;
     private final ValueSize size;
 
-    /** @param size gets what each value has */
+    /**
+     * Creates the skipper.
+     *
+     * @param size receives the size statistics of each skipped value
+     */
     ValueSkipper(RdbInput in, ValueSize size) {
         this.in = in;
         this.size = size;
     }
 
-    /** @throws RdbFormatException if the value is damaged, or of a form that is not known here */
+    /**
+     * Skips a value of the given RDB type.
+     *
+     * @throws RdbFormatException if the value is damaged, or its type is unknown
+     */
     void skip(int type) {
         if (type == RdbFormat.TYPE_STRING) {
             string();
@@ -119,15 +127,21 @@ final class ValueSkipper {
     }
 
     /**
-     * @param at where the number of entries stands
-     * @param each entries that make an element
+     * Skips a packed value.
+     *
+     * @param at the offset of the entry count in its header
+     * @param each the number of entries per element
      */
     private void packed(int at, int width, int each) {
         long bytes = in.skipPacked(at, width);
         size.pack(bytes, in.entries / each);
     }
 
-    /** @param after bytes that follow each element */
+    /**
+     * Skips a counted list of strings.
+     *
+     * @param after the number of bytes that follow each string
+     */
     private void elements(int after) {
         for (long left = in.readLength(); left > 0; left--) {
             size.element(in.skipString());
@@ -194,7 +208,7 @@ final class ValueSkipper {
         }
     }
 
-    /** What a module has written, up to its end. */
+    /** Skips a module's data up to its end marker. */
     void module() {
         for (long part = in.readLength(); part != MODULE_END; part = in.readLength()) {
             switch ((int) part) {

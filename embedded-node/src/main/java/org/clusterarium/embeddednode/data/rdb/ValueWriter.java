@@ -102,7 +102,7 @@ final class ValueWriter {
         return RdbFormat.versionWith(type(value));
     }
 
-    /** In the form of Redis 7.0. */
+    /** Writes a stream in the format of Redis 7.0. */
     private void writeStream(StreamValue stream) {
         out.writeLength(stream.nodes().size());
         for (StreamNode node : stream.nodes()) {

@@ -57,12 +57,12 @@ public final class EvalCommands {
         return codeBytes;
     }
 
-    /** Bytes of their compiled code, estimated. */
+    /** The estimated size in bytes of the cached scripts' compiled code. */
     public long compiledBytes() {
         return compiledBytes;
     }
 
-    /** What the script of EVAL or EVALSHA declares; null if it has no valid shebang or is unknown. */
+    /** The flags in the shebang of an EVAL or EVALSHA script; null if it has no valid shebang or is unknown. */
     public @Nullable Set<ScriptFlag> flags(byte[] script, boolean isDigest) {
         if (isDigest) {
             Script known = find(script);

@@ -13,11 +13,11 @@ import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
 import org.jspecify.annotations.Nullable;
 
-/** The libraries of a node and their functions (functions.c). A change takes place as a whole or not at all. */
+/** A node's function libraries and their functions (functions.c). Each change is atomic. */
 public final class FunctionLibraries implements FunctionStore {
     record Library(String name, byte[] code, List<ScriptEngine.Registered> functions) {}
 
-    /** What happens to the libraries that are there. */
+    /** How added libraries treat the existing ones, as in FUNCTION RESTORE. */
     enum Policy {
         APPEND,
         REPLACE,
@@ -27,7 +27,7 @@ public final class FunctionLibraries implements FunctionStore {
     private final Scripting scripting;
     private Map<String, Library> libraries = new TreeMap<>();
 
-    /** By name in lower case. */
+    /** The functions by lower-case name. */
     private Map<String, Script> functions = new HashMap<>();
 
     public FunctionLibraries(Scripting scripting) {
@@ -57,7 +57,7 @@ public final class FunctionLibraries implements FunctionStore {
         return functions.size();
     }
 
-    /** Bytes of their compiled code and variables when they were loaded, estimated. */
+    /** The estimated bytes of all functions' compiled code and variables, as of loading. */
     public long compiledBytes() {
         return functions.values().stream()
                 .mapToLong(function -> function.program().memoryBytes())
@@ -83,7 +83,7 @@ public final class FunctionLibraries implements FunctionStore {
         return shebang;
     }
 
-    /** Runs the code of a library; the node does not have it yet. */
+    /** Runs a library's code to collect its functions, without installing the library. */
     Library compile(byte[] code, boolean ofClient) {
         Shebang shebang = shebang(code);
         String name = shebang.libraryName();

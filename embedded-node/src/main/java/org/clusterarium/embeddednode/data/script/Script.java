@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param flags null for a script without shebang, for which the rules from before Redis 7.0 hold
  */
 public record Script(String name, Kind kind, @Nullable Set<ScriptFlag> flags, ScriptEngine.Program program) {
-    /** Named as the command that kills it. */
+    /** The kind of script, named after the command that kills it: SCRIPT KILL or FUNCTION KILL. */
     public enum Kind {
         SCRIPT,
         FUNCTION;
 
-        /** What other clients are told while one is slow. */
+        /** The BUSY error that other clients get while a slow script of this kind runs. */
         public String busy() {
             return "BUSY Redis is busy running a script. You can only call " + name() + " KILL or SHUTDOWN NOSAVE.";
         }

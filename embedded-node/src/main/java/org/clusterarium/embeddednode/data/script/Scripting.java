@@ -10,7 +10,11 @@ public interface Scripting {
     /** The script that runs, with the command that started it. */
     record Running(Script script, byte[][] command, long millis) {}
 
-    /** @throws CommandError if the node has no interpreter */
+    /**
+     * The script interpreter.
+     *
+     * @throws CommandError if the node has none
+     */
     ScriptEngine engine();
 
     /**
@@ -20,13 +24,17 @@ public interface Scripting {
      */
     void run(CommandCall call, Script script, int keys, boolean readOnly);
 
-    /** Watches the code of a library while it is loaded. Code of a client has 500 ms; that of a master or a file has no limit. */
+    /** The supervisor for loading a library. Code from a client times out after 500 ms; code from a master or a file has no limit. */
     ScriptServer.Supervisor loading(boolean ofClient);
 
-    /** Null unless a slow script lets other clients in. */
+    /** The running script; null unless it is slow enough that other clients' commands are being processed. */
     @Nullable
     Running running();
 
-    /** @throws CommandError if no script of that kind runs, or if it must not be killed */
+    /**
+     * Kills the running script of that kind.
+     *
+     * @throws CommandError if none is running, or if it must not be killed
+     */
     void kill(Script.Kind kind);
 }

@@ -22,7 +22,7 @@ record Shebang(List<String> words, byte[] code) {
         return body.length > 1 && body[0] == '#' && body[1] == '!';
     }
 
-    /** Null if the line does not end. */
+    /** Parses the first line; null if it has no line end. */
     static @Nullable Shebang of(byte[] body) {
         for (int end = 0; end < body.length; end++) {
             if (body[end] == '\n') {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param busPort cluster bus port
  */
 public record BusAddress(String ip, int port, int otherPort, int busPort) {
-    /** Nothing known. */
+    /** The unknown address. */
     public static final BusAddress NONE = new BusAddress("", 0, 0, 0);
 
     /** Returns a copy with these ports at another IP address. */
@@ -20,7 +20,7 @@ public record BusAddress(String ip, int port, int otherPort, int busPort) {
         return newIp.equals(ip) ? this : new BusAddress(newIp, port, otherPort, busPort);
     }
 
-    /** Written out, as is the hash: simulations ask this with nearly every word of gossip, and mostly of the same object. */
+    /** Hand-written, like hashCode, for speed: simulations call it for nearly every gossip entry, mostly with the same object. */
     @Override
     public boolean equals(@Nullable Object other) {
         return this == other

@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.bus;
 
-/** Between packets and messages. Pure: the same bytes give the same message and back. */
+/** Encodes and decodes cluster bus packets. Stateless and deterministic. */
 public final class BusCodec {
     private BusCodec() {}
 

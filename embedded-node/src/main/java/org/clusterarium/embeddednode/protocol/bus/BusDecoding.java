@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.bus;
 
-/** What became of a packet. */
+/** The result of decoding a cluster bus packet. */
 public sealed interface BusDecoding {
     /** A well-formed message. */
     record Decoded(BusMessage message) implements BusDecoding {}

@@ -33,9 +33,9 @@ public final class BusFrameDecoder {
     }
 
     /**
-     * Takes bytes in any slicing.
+     * Accepts the next bytes of the stream, in chunks of any size.
      *
-     * @return the packets completed by them, each exactly as long as it says; those before a framing error included
+     * @return the packets that these bytes complete, including those before a framing error
      */
     public List<byte[]> feed(byte[] bytes, int offset, int length) {
         List<byte[]> packets = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class BusFrameDecoder {
         return packets;
     }
 
-    /** Why the stream is no longer a bus stream: the link must be closed. Null while all is well. */
+    /** The framing error, or null if there is none. After an error the link must be closed. */
     public @Nullable String error() {
         return error;
     }

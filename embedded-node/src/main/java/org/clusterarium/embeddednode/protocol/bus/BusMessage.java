@@ -10,12 +10,12 @@ public sealed interface BusMessage {
     /** The type on the wire. */
     BusMessageType type();
 
-    /** A message that says who sent it. */
+    /** A message whose header identifies its sender. */
     sealed interface Identified extends BusMessage {
         BusHeader header();
     }
 
-    /** PING, PONG and MEET: the same content, other consequences. */
+    /** PING, PONG and MEET, which have the same content but different effects. */
     sealed interface Heartbeat extends Identified {
         /** At most 65535 entries. */
         Gossip gossip();
@@ -117,7 +117,7 @@ public sealed interface BusMessage {
         }
     }
 
-    /** Valkey's PUBLISH or PUBLISHSHARD with the short head: only the link tells who sent it. */
+    /** Valkey's PUBLISH or PUBLISHSHARD with the light header. Only the link identifies the sender. */
     record LightPublish(boolean sharded, byte[] channel, byte[] message) implements BusMessage {
         @Override
         public BusMessageType type() {

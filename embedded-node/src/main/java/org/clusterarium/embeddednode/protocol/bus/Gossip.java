@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 
-/** What a heartbeat says about other nodes, in the order of the packet. Each takes eight bytes here: in large simulations messages speak of hundreds. */
+/** The gossip section of a heartbeat, in packet order. An entry needs only eight bytes here, because messages in large simulations have hundreds. */
 public final class Gossip extends AbstractList<GossipEntry> implements RandomAccess {
     private static final long UNSIGNED = 0xffffffffL;
     private static final int[] NO_PINGS = new int[0];
 
-    /** About no node. */
+    /** The empty gossip section. */
     public static final Gossip NONE = new Builder(0).build();
 
     private final GossipSubject[] subjects;

@@ -4,17 +4,14 @@ import java.util.Objects;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node in the gossip of a heartbeat, and what the sender thinks of it; the times are told beside it. In a simulation all who say the same share one object, which so
- * stays in fast memory.
- */
+/** The id, address and flags of a gossip entry, without its timestamps. In a simulation, equal subjects share one object, which stays in the CPU cache. */
 public final class GossipSubject {
     private final NodeId id;
     private final BusAddress address;
     private final int flags;
     private final int number;
     private final @Nullable Object numbering;
-    /** 0 until it is asked for. */
+    /** Cached hash; 0 until first requested. */
     private int fingerprint;
 
     /** @param flags node flags in the sender's opinion ({@link BusFlags}) */
@@ -23,9 +20,9 @@ public final class GossipSubject {
     }
 
     /**
-     * Makes a subject that knows the number of its node.
+     * Creates a subject that carries the number of its node.
      *
-     * @param numbering who gave that number; it means nothing to others
+     * @param numbering the object that assigned the number; the number is valid only for it
      */
     public GossipSubject(NodeId id, BusAddress address, int flags, int number, @Nullable Object numbering) {
         this.id = id;
@@ -47,7 +44,7 @@ public final class GossipSubject {
         return flags;
     }
 
-    /** A hash that is equal for all subjects that say the same. It is kept, because traces of simulations ask for it with every word of gossip. */
+    /** A hash of id, address and flags. It is cached, because simulation traces request it for every gossip entry. */
     public int fingerprint() {
         if (fingerprint == 0) {
             fingerprint = Objects.hash(id, address, flags);
@@ -60,7 +57,7 @@ public final class GossipSubject {
         return (flags & flag) != 0;
     }
 
-    /** The number of the node; only for who {@linkplain #isNumberedBy gave} it. */
+    /** The number of the node; valid only for the object that {@linkplain #isNumberedBy assigned} it. */
     public int number() {
         return number;
     }
@@ -69,7 +66,7 @@ public final class GossipSubject {
         return numbering == who;
     }
 
-    /** Whether it says just this. */
+    /** Whether this subject has exactly this id, address and flags. */
     public boolean says(NodeId node, BusAddress where, int opinion) {
         return flags == opinion && id.equals(node) && address.equals(where);
     }

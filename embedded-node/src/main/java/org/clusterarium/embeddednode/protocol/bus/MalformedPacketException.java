@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.bus;
 
-/** Why a packet is not a message; stays inside the codec. */
+/** Thrown for a packet that is not a valid message. Never leaves the codec. */
 final class MalformedPacketException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one packet. Each fault ends as a reason to ignore it, before anything is allocated for the wrong part. */
+/** Decodes one packet. A malformed packet is reported as ignored, before any memory is allocated for the faulty part. */
 final class PacketReader {
     private static final BusMessageType[] TYPES = BusMessageType.values();
 

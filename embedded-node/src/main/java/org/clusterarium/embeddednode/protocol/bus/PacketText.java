@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.bus;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Which texts may come from the wire: they end in nodes.conf and in replies, so line ends and separators must not pass. */
+/** Validates text received over the bus. It ends up in nodes.conf and in replies, so line breaks and separators must be rejected. */
 final class PacketText {
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:%_-]*");
     private static final Pattern HOSTNAME = Pattern.compile("[0-9A-Za-z._-]{0,255}");

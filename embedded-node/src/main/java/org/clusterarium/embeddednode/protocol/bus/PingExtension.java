@@ -7,7 +7,7 @@ public sealed interface PingExtension {
     /** The announced host name; redis since 7.0. Sent only when there is one: its absence clears the stored name. */
     record Hostname(String value) implements PingExtension {}
 
-    /** A name for people; redis since 7.2. */
+    /** The human-readable node name; redis since 7.2. */
     record HumanNodename(String value) implements PingExtension {}
 
     /** The sender was told to forget this node and still bans it for so many seconds; redis since 7.2. */
@@ -23,7 +23,7 @@ public sealed interface PingExtension {
     record ClientIpv6(String value) implements PingExtension {}
 
     /**
-     * Something this version does not understand, or understands but whose content breaks the rules.
+     * An extension of unknown type, or one with invalid content.
      *
      * @param type 0 … 65535
      * @param data with its padding: a multiple of eight bytes

@@ -8,10 +8,7 @@ import org.clusterarium.embeddednode.core.LinkTable;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connections of the cluster bus. What goes out is kept until the end of the step, so that nodes.conf is on disk before other
- * nodes hear of the votes and epochs in it.
- */
+/** The connections of the cluster bus. Outgoing messages are buffered until the step ends, so votes and epochs reach nodes.conf before other nodes. */
 final class BusLinks {
     /** Far above the numbers of master links, which replication counts from 1: a number is never used twice. */
     private static final long FIRST_NUMBER = 1L << 40;
@@ -56,7 +53,7 @@ final class BusLinks {
         }
     }
 
-    /** The connection stands: what waited for it goes first. */
+    /** Marks the link as connected and sends the messages that were queued for it. */
     void connected(ClusterLink link, String localIp) {
         link.connect(localIp).forEach(message -> outbox.add(new Effect.SendBus(link.number, message)));
     }
@@ -68,7 +65,7 @@ final class BusLinks {
         }
     }
 
-    /** The link is gone already. */
+    /** Removes a link from the tables without closing its connection. */
     void forget(ClusterLink link) {
         links.remove(link.number);
         KnownNode node = link.node;
@@ -90,7 +87,7 @@ final class BusLinks {
         close(node.inboundLink);
     }
 
-    /** Notes whose inbound link this is; of two of the same node, the older one is the stale one. */
+    /** Associates an inbound link with its node. An older inbound link of that node is stale and is closed. */
     void identify(ClusterLink link, KnownNode node) {
         if (!link.inbound || node.equals(link.node)) {
             return;
@@ -106,7 +103,7 @@ final class BusLinks {
         node.unheardSinceMillis = 0;
     }
 
-    /** Hands over what the step produced. */
+    /** Emits the effects buffered during this step. */
     void flush() {
         outbox.forEach(state.env::emit);
         outbox.clear();

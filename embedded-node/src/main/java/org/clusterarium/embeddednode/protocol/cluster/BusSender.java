@@ -36,7 +36,7 @@ final class BusSender {
         }
     }
 
-    /** A ping on the link on which the peer spoke to us: it carries news, no answer is awaited. */
+    /** Sends a PING on the link on which the peer reached us. It only carries our state; no pong is awaited. */
     void pingBack(ClusterLink link) {
         heartbeat(link, Kind.PING);
     }
@@ -58,7 +58,7 @@ final class BusSender {
         }
     }
 
-    /** Tells the other replicas of our master where we are, before they compute their ranks. */
+    /** Sends our replication offset to the other replicas of our master, before they compute their ranks. */
     void broadcastPongToSiblings() {
         for (KnownNode node : state.nodes()) {
             boolean sibling = node.isReplica()
@@ -79,7 +79,7 @@ final class BusSender {
                 header(state.manualFailover.active() ? BusFlags.MESSAGE_FORCEACK : 0)));
     }
 
-    /** The vote for a candidate; false if there is no link to tell it. */
+    /** Sends our vote to a candidate; returns false if there is no link to it. */
     boolean authAck(KnownNode candidate) {
         return sendTo(candidate, new BusMessage.FailoverAuthAck(header(0)));
     }
@@ -150,8 +150,8 @@ final class BusSender {
     }
 
     /**
-     * As redis 7.0: the host name goes to all nodes, and only if there is one, because older servers drop messages with extensions. What
-     * 7.0 does not know goes only to those who showed that they understand extensions.
+     * The ping extensions for a receiver. As in redis 7.0, the host name goes to all nodes, but only if set: older servers drop messages with extensions.
+     * Newer extensions go only to nodes that have shown that they support extensions.
      */
     private List<PingExtension> extensions(@Nullable KnownNode receiver) {
         KnownNode myself = state.myself;
@@ -171,7 +171,7 @@ final class BusSender {
         return extensions;
     }
 
-    /** Servers after 7.0 say with every heartbeat that they understand extensions. */
+    /** Whether we emulate a server newer than 7.0. Those announce support for extensions in every heartbeat. */
     private boolean isNewer() {
         return state.config(Directives.ANSWER_AS).isNewerThanRedis7();
     }
@@ -180,7 +180,7 @@ final class BusSender {
         KnownNode myself = state.myself;
         KnownNode master = myself.isReplica() ? myself.master : null;
         KnownNode claimant = master == null ? myself : master;
-        // the offset of a paused master is final: not yet while a MIGRATE has its keys to delete
+        // a paused master's offset must be final, so do not report the pause while a MIGRATE still has keys to delete
         boolean paused = myself.isMaster()
                 && state.manualFailover.active()
                 && !state.env.clients().isHeld();

@@ -67,7 +67,7 @@ public final class ClusterCommands {
         change("setslot", new SetSlotCommand(core)::execute);
     }
 
-    /** What Valkey 9 has beside SETSLOT. */
+    /** Registers the atomic slot migration commands of Valkey 9. */
     private void addMigrations() {
         MigrationCommands migrations = new MigrationCommands(core.state(), core.migrations());
         change("migrateslots", migrations::migrate);
@@ -102,7 +102,7 @@ public final class ClusterCommands {
         }));
     }
 
-    /** A sub-command that changes something: what follows from it is done before the reply goes out. */
+    /** Registers a sub-command that changes state. Its follow-up work runs before the reply is sent. */
     private void change(String name, CommandHandler handler) {
         row(name, call -> {
             handler.execute(call);

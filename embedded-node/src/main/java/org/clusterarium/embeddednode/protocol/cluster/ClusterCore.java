@@ -13,7 +13,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster part of a node: wires the rules together and gives each input to the one that knows. */
+/** The cluster part of a node: wires the protocol components together and routes each input to the responsible one. */
 public final class ClusterCore implements ClusterService {
     private static final int MAX_ROUNDS = 4;
 
@@ -120,7 +120,7 @@ public final class ClusterCore implements ClusterService {
         settle(round);
     }
 
-    /** Speaks first on a new link: MEET if an operator said so, otherwise PING ({@code clusterLinkConnectHandler}). */
+    /** Sends the first message on a new link: MEET if the node has the MEET flag, otherwise PING ({@code clusterLinkConnectHandler}). */
     private void connected(Input.BusConnected connected) {
         ClusterLink link = links.link(connected.link());
         KnownNode node = link == null ? null : link.node;
@@ -142,8 +142,9 @@ public final class ClusterCore implements ClusterService {
     }
 
     /**
-     * Forgets the link; {@link ReconnectTimer} opens the next one. A node that cannot be reached is pinged, too: the ping waits for the next connection, and
-     * the node timeout runs from then on. So it is with redis-server, which hears of a refused connection later than it asked for it.
+     * Forgets the link; {@link ReconnectTimer} opens the next one.
+     * An unreachable node is pinged too: the ping waits for the next connection, and the node timeout runs from then on.
+     * This matches redis-server, which learns of a refused connection only asynchronously.
      */
     private void closed(long number) {
         ClusterLink link = links.link(number);
@@ -152,12 +153,12 @@ public final class ClusterCore implements ClusterService {
         }
     }
 
-    /** Ends a step ({@code clusterBeforeSleep}): elections, opinion, nodes.conf, and only then the messages. */
+    /** Ends a step ({@code clusterBeforeSleep}): advances elections, updates the cluster state, saves nodes.conf, and only then sends the messages. */
     void settle() {
         settle(true);
     }
 
-    /** As above. What gossip taught us may wait for the next round, at most 100 ms: big clusters learn a lot at once. */
+    /** Ends a step. Without {@code saveAtOnce}, saving changes from gossip waits for the next cron round, at most 100 ms: big clusters make many at once. */
     private void settle(boolean saveAtOnce) {
         if (!state.startupNote.isEmpty()) {
             state.log(LogLevel.NOTICE, state.startupNote);
@@ -181,7 +182,7 @@ public final class ClusterCore implements ClusterService {
         links.flush();
     }
 
-    /** Writes nodes.conf before all that this step does from now on. */
+    /** Saves nodes.conf before any later effect of this step. */
     void saveConfig(boolean fsync) {
         state.env.saveClusterConfig(fsync);
         state.todo.saved(fsync);

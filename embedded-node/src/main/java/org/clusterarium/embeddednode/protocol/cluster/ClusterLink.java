@@ -5,7 +5,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
-/** One direction of a pair of nodes ({@code clusterLink}): what we say goes out on our own link, answers come back on it. */
+/** A bus connection to or from a peer ({@code clusterLink}). We send on our outbound link, and replies come back on it. */
 final class ClusterLink {
     final long number;
     final boolean inbound;
@@ -14,7 +14,7 @@ final class ClusterLink {
     final String remoteIp;
     /** IP of our end; empty until connected. */
     String localIp;
-    /** The peer; for an inbound link null until it said who it is. */
+    /** The peer; null on an inbound link until the peer has identified itself. */
     @Nullable
     KnownNode node;
 
@@ -44,7 +44,7 @@ final class ClusterLink {
         return connected;
     }
 
-    /** Keeps a message until the connection stands. */
+    /** Queues a message until the link is connected. */
     void await(BusMessage message) {
         if (waiting.isEmpty()) {
             waiting = new ArrayList<>(1);
@@ -52,7 +52,7 @@ final class ClusterLink {
         waiting.add(message);
     }
 
-    /** The connection stands; returns what has waited for it. */
+    /** Marks the link as connected and returns the queued messages. */
     List<BusMessage> connect(String ip) {
         connected = true;
         localIp = ip;

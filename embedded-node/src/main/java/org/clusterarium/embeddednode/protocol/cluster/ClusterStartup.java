@@ -103,7 +103,7 @@ final class ClusterStartup {
         return mentioned;
     }
 
-    /** Keys that were loaded must be in slots that we own or import; the cluster's view of a slot outlives our files. */
+    /** Adopts or imports every slot that has loaded keys but is not ours. Exits if a database other than 0 has keys. */
     static void verifyKeys(ClusterState state) {
         if (state.myself.isReplica()) {
             return;

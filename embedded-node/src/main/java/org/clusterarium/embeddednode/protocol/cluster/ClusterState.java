@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
-/** The tables of the cluster as this node sees it ({@code clusterState}): nodes, slots, epochs. Changes only; rules are elsewhere. */
+/** This node's view of the cluster ({@code clusterState}): nodes, slots, epochs. It only stores and updates data; the protocol rules are elsewhere. */
 final class ClusterState {
     final NodeEnvironment env;
     final Todo todo = new Todo();
@@ -42,7 +42,7 @@ final class ClusterState {
     /** This process gave the node its id, and the cluster was never ok since: no replica can have taken over meanwhile. */
     boolean newborn;
 
-    /** What is to be logged with the first step. */
+    /** A message to log in the first step. */
     String startupNote = "";
 
     private final NodeNumbers numbers;
@@ -50,14 +50,14 @@ final class ClusterState {
     private final QuietNodes quiet;
     private final List<KnownNode> nodes = new ArrayList<>();
     private final List<KnownNode> shownNodes = Collections.unmodifiableList(nodes);
-    /** Computed again when it is asked for after a change; null until then. */
+    /** Cache for {@link #suspected()}; null after a change. */
     private @Nullable List<KnownNode> suspected;
 
     private final Tally tally = new Tally();
     private final @Nullable KnownNode[] owners = new @Nullable KnownNode[HashSlot.COUNT];
     private final BitSet unclaimed = new BitSet();
 
-    /** Nodes that have replicas. */
+    /** Number of nodes that have replicas. */
     private int replicated;
 
     /** Slots we give away, with their destination. */
@@ -75,7 +75,7 @@ final class ClusterState {
         add(myself);
     }
 
-    /** Whether we do as Valkey where it differs from redis-server. */
+    /** Whether we emulate Valkey where it differs from redis-server. */
     boolean isValkey() {
         return usage != null;
     }
@@ -96,7 +96,7 @@ final class ClusterState {
         env.log(level, text);
     }
 
-    /** Logs what happens too often for most servers to write it: they do not even make the text. */
+    /** Logs at the verbose level. The text is built only if that level is enabled, because these events are frequent. */
     void logVerbose(Supplier<String> text) {
         if (LogLevel.VERBOSE.isWanted(env.config())) {
             log(LogLevel.VERBOSE, text.get());
@@ -119,7 +119,7 @@ final class ClusterState {
         return shownNodes;
     }
 
-    /** Those that do not answer us, whether they are known to have failed or not, in the order of all. */
+    /** The nodes that we flag PFAIL, in the order of {@link #nodes()}. */
     List<KnownNode> suspected() {
         if (suspected == null) {
             suspected = nodes.stream().filter(KnownNode::isSuspected).toList();
@@ -127,7 +127,7 @@ final class ClusterState {
         return suspected;
     }
 
-    /** A copy, for loops that add or remove nodes. */
+    /** A copy of the node list, for loops that add or remove nodes. */
     List<KnownNode> nodesNow() {
         return List.copyOf(nodes);
     }
@@ -136,13 +136,13 @@ final class ClusterState {
         return nodes.get(env.random().nextInt(nodes.size()));
     }
 
-    /** The number of a node drawn by chance; {@link KnownNode#STRANGER} if it is in handshake. */
+    /** The number of a random node; {@link KnownNode#STRANGER} if it is in handshake. */
     int randomNumber() {
         int number = env.random().nextInt(index.size());
         return quiet.isQuiet(number) || index.member(number) != null ? number : randomNode().number;
     }
 
-    /** Members have numbers below this one, each its own. */
+    /** The exclusive upper bound of member numbers. Each member has a unique number. */
     int numbers() {
         return index.size();
     }
@@ -178,11 +178,11 @@ final class ClusterState {
         return numbers.scratch();
     }
 
-    /** What we say of a member. */
+    /** The gossip subject that describes a member in our heartbeats. */
     GossipSubject subject(KnownNode node) {
         GossipSubject subject =
                 numbers.subject(node.number, node.id, node.address, node.flags() & BusFlags.ON_THE_WIRE);
-        // the same object is known to be equal without a look at it
+        // share the instance, so that equals() succeeds without reading its fields
         node.address = subject.address();
         return subject;
     }
@@ -202,19 +202,19 @@ final class ClusterState {
         tally.count(node);
     }
 
-    /** Spares further looks at the row of a node if all is well with it. */
+    /** Caches a healthy node in {@link QuietNodes}, so that gossip need not read its entry in the node table. */
     void keepIfQuiet(KnownNode node) {
         if (QuietNodes.isQuiet(node)) {
             quiet.keep(node, subject(node));
         }
     }
 
-    /** Members that no node calls down. */
+    /** The cache of members that no node reports as down. */
     QuietNodes quiet() {
         return quiet;
     }
 
-    /** Slots and nodes by their state. */
+    /** Counts of slots and nodes by state. */
     Tally tally() {
         return tally;
     }
@@ -243,7 +243,7 @@ final class ClusterState {
         List.copyOf(node.replicas).forEach(this::detachReplica);
     }
 
-    /** Hangs a replica below a master; the master may receive migrating replicas from now on. */
+    /** Attaches a replica to a master; the master may receive migrating replicas from now on. */
     void attachReplica(KnownNode master, KnownNode replica) {
         if (!master.replicas.contains(replica)) {
             if (master.replicas.isEmpty()) {

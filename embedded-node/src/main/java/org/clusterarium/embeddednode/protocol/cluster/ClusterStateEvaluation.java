@@ -6,14 +6,13 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
- * Whether the cluster is ok in our opinion: coverage and majority ({@code clusterUpdateState}).
+ * Decides whether the cluster state is ok, from slot coverage and a reachable majority ({@code clusterUpdateState}).
  *
- * <p>A master that comes back waits before it takes writes again, because the cluster may have replaced it while it was away. A newborn
- * node without data has nothing to be replaced in, so it does not wait; redis-server makes no such difference, which costs a new cluster
- * two seconds.
+ * <p>A returning master waits before it accepts writes, because the cluster may have replaced it.
+ * A new node without data cannot have been replaced, so it does not wait. redis-server waits anyway, which costs a new cluster two seconds.
  */
 final class ClusterStateEvaluation {
-    /** A master that just started waits so long, in case the cluster replaced it. */
+    /** How long a master waits after its start before it accepts writes, in case the cluster has replaced it. */
     private static final long WRITABLE_DELAY_MILLIS = 2000;
 
     private static final long MIN_REJOIN_MILLIS = 500;
@@ -53,7 +52,7 @@ final class ClusterStateEvaluation {
         state.trace(new TraceEvent.ClusterStateChanged(state.env.nowMicros(), state.myself.id, ok));
     }
 
-    /** A write-able master that was in a minority gives the majority time to tell what happened meanwhile. */
+    /** How long a master that was in a minority waits before it accepts writes, so that it can learn of changes from the majority. */
     private long rejoinDelayMillis() {
         return Math.min(Math.max(state.nodeTimeoutMillis(), MIN_REJOIN_MILLIS), MAX_REJOIN_MILLIS);
     }

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import java.util.Objects;
 import org.clusterarium.embeddednode.core.LogLevel;
 
-/** A replica's way to its master's place, phase by phase ({@code clusterHandleReplicaFailover}). */
+/** Runs a replica's failover election phase by phase: schedule, request votes, promote ({@code clusterHandleReplicaFailover}). */
 final class Election {
     private static final long MIN_TIMEOUT_MILLIS = 2000;
     private static final long RELOG_MILLIS = 10_000;
@@ -56,7 +56,7 @@ final class Election {
         }
     }
 
-    /** The scheduled moment has come: no need to wait for the next round of the cron. */
+    /** Whether the scheduled start of the election has come, so that it need not wait for the next cron round. */
     boolean isDue() {
         ElectionState election = state.election;
         return state.myself.isReplica()

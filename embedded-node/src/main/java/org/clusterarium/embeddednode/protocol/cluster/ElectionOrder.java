@@ -3,9 +3,9 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 
 /**
- * In which order replicas ask for votes, so that they do not take them from each other: those with newer data first. redis-server keeps fixed distances.
- * In Valkey 9 the distances follow the node timeout, the shards of several failed masters take turns, and the first replica of all need not wait once every
- * replica of its shard knows of the failure.
+ * Ranks replicas for an election, newest data first, so that they do not split the vote. redis-server uses fixed delays between ranks.
+ * In Valkey 9 the delays follow the node timeout, and the shards of several failed masters take turns.
+ * There the best replica overall does not wait once all replicas of its shard know of the failure.
  */
 final class ElectionOrder {
     private static final long FIXED_MILLIS = 500;
@@ -20,11 +20,11 @@ final class ElectionOrder {
     }
 
     /**
-     * Where this replica stands.
+     * The position of this replica in the election order.
      *
-     * @param rank siblings that come first
-     * @param shardRank failed masters whose replicas come first; always 0 as redis-server
-     * @param isImmediate no other replica can come first: there is nothing to wait for
+     * @param rank number of sibling replicas that go first
+     * @param shardRank number of failed masters whose replicas go first; always 0 when emulating redis-server
+     * @param isImmediate whether the election can start at once, because no other replica can go first
      */
     record Place(int rank, int shardRank, boolean isImmediate) {
         static final Place FIRST = new Place(0, 0, true);
@@ -39,14 +39,14 @@ final class ElectionOrder {
                 state.isValkey() && rank == 0 && shardRank == 0 && offset() > 0 && doAllSiblingsKnow());
     }
 
-    /** Milliseconds to wait in a place, a random part included. */
+    /** The delay in milliseconds before a replica in this position requests votes, including random jitter. */
     long delay(Place place) {
         return place.isImmediate()
                 ? 0
                 : distance(place) + base() + state.env.random().nextInt((int) base());
     }
 
-    /** Milliseconds that a place costs, compared with the first. */
+    /** The extra delay of this position compared with the first, in milliseconds. */
     long distance(Place place) {
         long newcomer = state.isValkey() && offset() == 0 ? WITHOUT_DATA_MILLIS : 0;
         long perRank = state.isValkey() ? 2 * base() : PER_RANK_MILLIS;
@@ -63,7 +63,7 @@ final class ElectionOrder {
         return state.env.replication().offset();
     }
 
-    /** Number of siblings with newer data ({@code clusterGetReplicaRank}); as Valkey also of those with the same and a smaller id. */
+    /** Number of siblings with newer data ({@code clusterGetReplicaRank}). Valkey also counts those with the same offset and a smaller id. */
     private int rank() {
         KnownNode master = state.myself.master;
         if (master == null) {
@@ -94,7 +94,7 @@ final class ElectionOrder {
         return rank;
     }
 
-    /** Otherwise a replica may not have told its offset yet. */
+    /** Whether all sibling replicas know that the master has failed. Until then, one may not have reported its final offset. */
     private boolean doAllSiblingsKnow() {
         KnownNode master = state.myself.master;
         return master != null

@@ -10,7 +10,7 @@ final class ElectionPreconditions {
         this.state = state;
     }
 
-    /** There is a master with slots to replace, and a reason for it. */
+    /** Whether this is a replica of a master with slots, and either a manual failover may start or the master has failed and automatic failover is allowed. */
     boolean isCandidate() {
         KnownNode master = state.myself.master;
         if (state.myself.isMaster() || master == null || master.slotCount() == 0) {

@@ -4,7 +4,7 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.protocol.cluster.ElectionOrder.Place;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** First phase of an election: when to ask. */
+/** The first phase of an election: schedules when to request votes. */
 final class ElectionSchedule {
     private final ClusterState state;
     private final BusSender sender;
@@ -41,7 +41,7 @@ final class ElectionSchedule {
         sender.broadcastPongToSiblings();
     }
 
-    /** Others turned out to have newer data, or none that matter: wait longer, or, as Valkey, shorter. */
+    /** Reschedules the election after a change of rank: later if the rank got worse, and for Valkey also earlier if it improved. */
     void adjust() {
         ElectionState election = state.election;
         if (election.requested || state.manualFailover.active()) {

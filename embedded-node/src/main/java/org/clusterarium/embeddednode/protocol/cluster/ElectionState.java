@@ -9,7 +9,7 @@ final class ElectionState {
     /** When the requests for votes go out or went out; Unix milliseconds. */
     long startMillis = KnownNode.NEVER;
 
-    /** In which order we ask. */
+    /** Our position in the election order. */
     ElectionOrder.Place place = ElectionOrder.Place.FIRST;
 
     /** Votes were asked for. */
@@ -22,7 +22,7 @@ final class ElectionState {
     long loggedMillis = KnownNode.NEVER;
     final Set<NodeId> voters = new LinkedHashSet<>();
 
-    /** Another replica has won in the epoch in which we asked: the next attempt need not wait until ours expires. */
+    /** Gives up the attempt because another replica won in our epoch. The next attempt need not wait for this one to expire. */
     void lose() {
         if (requested) {
             requested = false;

@@ -11,7 +11,7 @@ final class EpochRules {
         this.state = state;
     }
 
-    /** Any message of a member moves our clock and our view of its claim forward. */
+    /** Raises our current epoch, and the sender's config epoch in our table, to the values in a message header. */
     void observe(KnownNode node, BusHeader header) {
         if (header.currentEpoch() > state.currentEpoch) {
             state.currentEpoch = header.currentEpoch();

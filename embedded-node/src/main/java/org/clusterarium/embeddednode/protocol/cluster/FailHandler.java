@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** FAIL: a member found a majority that a node is down. */
+/** Handles FAIL: a member reports that a majority considers a node down. */
 final class FailHandler implements MessageHandler<BusMessage.Fail> {
     private final ClusterState state;
     private final FailureDetection failures;

@@ -4,33 +4,32 @@ import java.util.Arrays;
 import org.clusterarium.embeddednode.core.NodeNumbers;
 
 /**
- * Who says that a node is down, and when they said it last ({@code clusterNodeFailReport}). Reporters are known by their numbers
- * ({@link NodeNumbers#reporter}). When many nodes die, each of the
- * others keeps as many of these as there are dead, with a report of every master: that is why a report takes two bytes.
+ * The failure reports about one node: who reported it, and when last ({@code clusterNodeFailReport}), by {@link NodeNumbers#reporter} number.
+ * A report takes only two bytes, because after a mass failure each node keeps a report from every master about every dead node.
  */
 final class FailReports {
     private static final char NONE = 0;
-    /** Reporters come in any order, so that the highest number is soon among them, and little room is needed above it. */
+    /** Extra array capacity. Little is needed: reporters arrive in random order, so a high number appears early. */
     private static final int SPARE = 16;
-    /** Half of the times that two bytes can tell: reports that count are at most so many {@linkplain #grainMillis grains} old. */
+    /** Half the range of a two-byte timestamp. Valid reports are at most this many {@linkplain #grainMillis time units} old. */
     private static final int REACH = 1 << 15;
 
-    /** By the number of the reporter: 1 for a report at {@link #base}, one more for each grain since then, or {@link #NONE}. */
+    /** Report times by reporter number: 1 plus the time units since {@link #base}, or {@link #NONE}. */
     private char[] times = new char[0];
 
-    /** Unix milliseconds, a whole number of grains. */
+    /** The origin of the timestamps in Unix milliseconds, a multiple of the time unit. */
     private long base;
-    /** 1 unless the node timeout is above 16 seconds. */
+    /** The time unit of the timestamps; 1 unless the node timeout is above 16 seconds. */
     private long grainMillis;
 
     private int count;
-    /** No report is older: as long as this one counts, all do. */
+    /** A lower bound of all report times. While it has not expired, no report has. */
     private long oldest;
 
     /**
-     * True if the reporter did not say so before. Strangers, who have no number, do not count.
+     * Adds or refreshes a report; returns true if it is new. Nodes in handshake have no number and are ignored.
      *
-     * @param validMillis how long a report counts
+     * @param validMillis how long a report stays valid
      */
     boolean add(int reporter, long nowMillis, long validMillis) {
         if (reporter < 0) {
@@ -61,7 +60,7 @@ final class FailReports {
         return base + (times[reporter] - 1) * grainMillis;
     }
 
-    /** Forgets what is older than the new base, and counts no more. */
+    /** Re-encodes the timestamps for a new base and time unit. Drops the expired reports before that base. */
     private void moveBase(long newBase, long newGrain) {
         count(newBase);
         long[] kept = new long[times.length];
@@ -73,7 +72,7 @@ final class FailReports {
         }
     }
 
-    /** True if the reporter had said something. */
+    /** Removes a reporter's report; returns true if there was one. */
     boolean remove(int reporter) {
         boolean reported = count > 0 && reporter >= 0 && reporter < times.length && times[reporter] != NONE;
         if (reported) {

@@ -4,11 +4,11 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** From "no answer" to "down by majority" and back ({@code markNodeAsFailingIfNeeded}, {@code clearNodeFailureIfNeeded}). */
+/** Sets and clears the PFAIL and FAIL flags of nodes ({@code markNodeAsFailingIfNeeded}, {@code clearNodeFailureIfNeeded}). */
 final class FailureDetection {
     /** Reports older than so many node timeouts do not count. */
     private static final int REPORT_VALIDITY_TIMEOUTS = 2;
-    /** A master that was not replaced for so many node timeouts is taken back. */
+    /** A reachable master that was not replaced loses its FAIL flag after this many node timeouts. */
     private static final int UNDO_TIMEOUTS = 2;
 
     private final ClusterState state;
@@ -26,12 +26,12 @@ final class FailureDetection {
         state.log(LogLevel.DEBUG, "*** NODE " + node.id + " possibly failing");
         state.trace(new TraceEvent.Suspected(state.env.nowMicros(), node.id, state.myself.id, true));
         if (state.isValkey() && state.myself.isMaster() && state.myself.slotCount() > 0) {
-            // redis-server looks only when the next report comes in
+            // redis-server checks the quorum only when the next report arrives
             failByMajority(node);
         }
     }
 
-    /** A master says that the node is down, in its own opinion or by agreement. */
+    /** Records a master's report that the node is PFAIL or FAIL, and checks the quorum. */
     void reported(KnownNode node, KnownNode reporter) {
         if (node.addFailReport(state.reporter(reporter), state.now(), validMillis())) {
             state.logVerbose(() -> "Node " + reporter.id + " reported node " + node.id + " as not reachable.");
@@ -39,7 +39,7 @@ final class FailureDetection {
         failByMajority(node);
     }
 
-    /** A master says that it reaches the node. */
+    /** Removes a master's failure report, because that master reaches the node again. */
     void reportWithdrawn(KnownNode node, KnownNode reporter) {
         if (node.removeFailReport(state.reporter(reporter))) {
             state.logVerbose(() -> "Node " + reporter.id + " reported node " + node.id + " is back online.");
@@ -69,13 +69,13 @@ final class FailureDetection {
         sender.broadcastFail(node);
     }
 
-    /** Another node found the majority and told us. */
+    /** Marks a node as failed because of a FAIL message. */
     void failByMessage(KnownNode node, KnownNode teller) {
         if (!node.has(BusFlags.FAIL | BusFlags.MYSELF)) {
             state.log(LogLevel.NOTICE, "FAIL message received from " + teller.id + " about " + node.id);
             markFailed(node, 0, state.neededQuorum());
             if (state.isValkey() && node.equals(state.myself.master)) {
-                // we may ask for votes before the first teller's message is everywhere
+                // repeat the FAIL: we may request votes before the original message has reached every node
                 sender.broadcastFail(node);
             }
         }

@@ -30,7 +30,7 @@ enum FlagText {
         return bit;
     }
 
-    /** Writes those of the bits that have a text, with commas between them. */
+    /** Appends the names of the set flags, separated by commas, or {@code noflags}. */
     static void append(StringBuilder line, int flags) {
         boolean first = true;
         for (FlagText flag : ALL) {

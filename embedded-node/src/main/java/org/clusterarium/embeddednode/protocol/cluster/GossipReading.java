@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.protocol.bus.GossipSubject;
 import org.clusterarium.embeddednode.protocol.bus.PingExtension;
 import org.clusterarium.model.topology.NodeId;
 
-/** What a member says about others ({@code clusterProcessGossipSection}, {@code clusterProcessPingExtensions}). */
+/** Processes the gossip section and the extensions of a heartbeat ({@code clusterProcessGossipSection}, {@code clusterProcessPingExtensions}). */
 final class GossipReading {
     private static final int FAILING = BusFlags.PFAIL | BusFlags.FAIL;
     /** Longest ban taken over from a peer, in seconds. */
@@ -65,7 +65,7 @@ final class GossipReading {
         state.keepIfQuiet(subject);
     }
 
-    /** Another node reaches it at another address than the one where it does not answer us. */
+    /** Updates the address of a node that we cannot reach, if another node reaches it at a different one. */
     private void followAddress(KnownNode subject, BusAddress address) {
         BusAddress known = subject.address;
         boolean same = known.ip().equalsIgnoreCase(address.ip())

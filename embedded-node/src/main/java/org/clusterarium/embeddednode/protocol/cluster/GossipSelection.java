@@ -56,7 +56,7 @@ final class GossipSelection {
         return !node.has(BusFlags.NOADDR) && (node.link != null || node.slotCount() > 0);
     }
 
-    /** None of them was drawn before. */
+    /** Adds every suspected node. The random draw skips these, so there are no duplicates. */
     private void addSuspected(Gossip.Builder gossip) {
         for (KnownNode node : state.suspected()) {
             if (!node.has(BusFlags.HANDSHAKE | BusFlags.NOADDR)) {

@@ -6,8 +6,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every heartbeat reads or changes in a row of the node table. Java lays out the fields of a superclass first: these fill one line of the processor's cache,
- * and simulations of large clusters are bound by memory. All times are Unix milliseconds, 0 = never.
+ * The fields of a known node that every heartbeat touches. All times are Unix milliseconds, 0 = never.
+ * Java lays out superclass fields first, so these fill one CPU cache line. Simulations of large clusters are memory-bound.
  */
 abstract class HeartbeatFields {
     static final int STRANGER = -1;
@@ -22,7 +22,7 @@ abstract class HeartbeatFields {
     private long pingSentMillis;
     private long pongReceivedMillis;
 
-    /** When our handshake with it ended, or we last asked it to meet us, as long as it has not spoken first; 0 once it has. */
+    /** When our handshake with the node ended, or when we last sent it MEET; 0 once the node has contacted us on its own link. */
     long unheardSinceMillis;
 
     BusAddress address = BusAddress.NONE;
@@ -38,7 +38,7 @@ abstract class HeartbeatFields {
         this.flags = flags;
     }
 
-    /** Tells who keeps what we say of the node as long as all is well with it. */
+    /** Sets the cache that holds this node's gossip data while the node is healthy. */
     final void keptBy(QuietNodes keeper) {
         quiet = keeper;
     }
@@ -49,7 +49,7 @@ abstract class HeartbeatFields {
         pongReceivedMillis = Math.max(pongReceivedMillis, seconds * 1000);
     }
 
-    /** It is somewhere else from now on. */
+    /** Changes the address of the node. */
     final void moveTo(BusAddress where) {
         wake();
         address = where;
@@ -72,7 +72,7 @@ abstract class HeartbeatFields {
         }
     }
 
-    /** When it last answered us, or another node that told us. */
+    /** When the node last sent a pong, to us or, according to gossip, to another node. */
     final long pongReceivedMillis() {
         return quiet == null || !quiet.isQuiet(number)
                 ? pongReceivedMillis
@@ -92,7 +92,7 @@ abstract class HeartbeatFields {
         heartbeat(pingSentMillis, millis);
     }
 
-    /** It answered our ping. */
+    /** Records a pong and clears the pending ping. */
     final void answered(long millis) {
         heartbeat(0, millis);
     }
@@ -113,7 +113,7 @@ abstract class HeartbeatFields {
         return reports.add(reporter, nowMillis, validMillis);
     }
 
-    /** Forgets what the reporter said; true if it had said something. */
+    /** Removes a reporter's failure report; returns true if there was one. */
     final boolean removeFailReport(int reporter) {
         return failReports != null && failReports.remove(reporter);
     }

@@ -50,9 +50,9 @@ final class HeartbeatProcessing {
     }
 
     /**
-     * Whether the one who speaks on our own link is the one we connected to; finishes handshakes.
+     * Checks that the sender on an outbound link is the node that we connected to, and completes handshakes.
      *
-     * @return false if the message has done all it can do
+     * @return false if the message needs no further processing
      */
     boolean identify(BusMessage.Heartbeat message, ClusterLink link, @Nullable KnownNode sender) {
         KnownNode expected = link.node;
@@ -81,7 +81,7 @@ final class HeartbeatProcessing {
         return true;
     }
 
-    /** We met ourselves. */
+    /** Whether this node itself sent the message. */
     boolean isMyself(BusMessage.Heartbeat message) {
         return message.header().sender().equals(state.myself.id);
     }
@@ -106,7 +106,7 @@ final class HeartbeatProcessing {
         gossip.read(message, sender);
     }
 
-    /** A sibling that knows what we know: perhaps we need not wait for others any more. */
+    /** Records whether the sender knows that its master has failed. If a sibling replica has just learned it, our election may start earlier. */
     private void learnOfFailure(KnownNode sender, boolean knows) {
         if (knows && !sender.has(BusFlags.MY_PRIMARY_FAIL) && sender.isReplica()) {
             state.todo.failover |= sender.master != null && sender.master.equals(state.myself.master);

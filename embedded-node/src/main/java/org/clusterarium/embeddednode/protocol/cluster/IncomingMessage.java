@@ -4,10 +4,10 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with where it came from.
+ * A received bus message with its link and sender.
  *
  * @param <M> kind of message
- * @param sender the member that sent it; null for strangers, also while they are in handshake
+ * @param sender the member that sent it; null if the node is unknown or still in handshake
  */
 record IncomingMessage<M extends BusMessage>(
         M message, ClusterLink link, @Nullable KnownNode sender) {}

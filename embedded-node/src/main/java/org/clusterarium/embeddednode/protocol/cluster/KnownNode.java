@@ -17,7 +17,7 @@ final class KnownNode extends HeartbeatFields {
     static final long NEVER = -1_000_000_000_000L;
 
     final long createdMillis;
-    /** What {@link Tally} has counted it as. */
+    /** The state under which {@link Tally} last counted this node. */
     int counted;
 
     String hostname = "";
@@ -51,9 +51,9 @@ final class KnownNode extends HeartbeatFields {
     @Nullable
     ClusterLink inboundLink;
 
-    /** As it was when last asked for; often the very set that the node told, which all others share. */
+    /** The slots as of the last request. Often the instance from the node's own message, which all peers share. */
     private SlotSet slotSet = SlotSet.EMPTY;
-    /** Slots since then; null while nothing has changed. */
+    /** The current slots if they have changed since the last request, otherwise null. */
     private @Nullable BitSet changedSlots;
 
     private int slotCount;
@@ -108,13 +108,13 @@ final class KnownNode extends HeartbeatFields {
         return slotSet;
     }
 
-    /** Keeps the set that the node told in place of our own with the same slots: clusters of thousands need one of each only. */
+    /** Replaces the slot set with an equal shared instance, so that a cluster of thousands of nodes stores each set only once. */
     void share(SlotSet same) {
         slotSet = same;
         changedSlots = null;
     }
 
-    /** Gives it slots, or takes away those of them that it has. Only {@link ClusterState} calls this, together with the owner table. */
+    /** Adds slots to this node or removes them. Only {@link ClusterState} calls this, together with updating the owner table. */
     void own(BitSet slots, boolean owned) {
         BitSet all = changedSlots == null ? slotSet.toBits() : changedSlots;
         if (owned) {

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** A publish without a sender: believed only on a link on which a member spoke before, otherwise the link is closed. */
+/** Handles a publish with the light header, which names no sender. Accepts it only on a link of an identified member; otherwise closes the link. */
 final class LightPublishHandler implements MessageHandler<BusMessage.LightPublish> {
     private final BusLinks links;
     private final SubscriberMessages subscribers;

@@ -4,7 +4,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.command.Arguments;
 
-/** Keys of slots that are not ours ({@code delKeysInSlot}). */
+/** Deletes the keys of slots that this node no longer owns ({@code delKeysInSlot}). */
 final class LostSlotKeys {
     private static final int KEYS_PER_COMMAND = 1000;
     private static final byte[] DEL = Arguments.bytes("DEL");

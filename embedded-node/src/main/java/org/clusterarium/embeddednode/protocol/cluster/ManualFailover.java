@@ -6,8 +6,8 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.embeddednode.protocol.bus.BusHeader;
 
 /**
- * CLUSTER FAILOVER: the replica asks, the master pauses writes and says its offset, the replica catches up and starts an election that
- * cannot lose data ({@code manualFailover*}, {@code clusterHandleManualFailover}).
+ * Runs CLUSTER FAILOVER ({@code manualFailover*}, {@code clusterHandleManualFailover}). The replica asks; the master pauses writes and sends its offset.
+ * The replica catches up and starts an election that cannot lose data.
  */
 final class ManualFailover {
     static final long TIMEOUT_MILLIS = 5000;
@@ -52,7 +52,7 @@ final class ManualFailover {
         sender.pingBack(link);
     }
 
-    /** Replica's side: the first message of the paused master tells where its stream ends. */
+    /** Replica's side: records the final replication offset from the first message of the paused master. */
     void observe(KnownNode node, BusHeader header) {
         ManualFailoverState attempt = state.manualFailover;
         if (attempt.active()

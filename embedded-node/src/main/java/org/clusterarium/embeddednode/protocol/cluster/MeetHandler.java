@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusAddress;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** MEET: a stranger becomes a member because an operator said so on its side. */
+/** Handles MEET: starts a handshake with an unknown node on which an operator ran CLUSTER MEET. */
 final class MeetHandler implements MessageHandler<BusMessage.Meet> {
     private final HeartbeatProcessing heartbeats;
     private final MemberChanges membership;

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusAddress;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.topology.NodeId;
 
-/** Nodes come, go and move. */
+/** Changes the cluster membership: handshakes, adding and forgetting nodes, and address updates. */
 final class MemberChanges {
     private static final long MIN_HANDSHAKE_MILLIS = 1000;
 
@@ -29,7 +29,7 @@ final class MemberChanges {
         addHandshake(address, BusFlags.HANDSHAKE | BusFlags.MEET);
     }
 
-    /** A stranger asked to be met: we connect to it under a temporary name. */
+    /** Starts a handshake, under a temporary id, with an unknown node that sent MEET. */
     void metBy(BusAddress address) {
         addHandshake(address, BusFlags.HANDSHAKE);
         state.todo.save();
@@ -55,8 +55,9 @@ final class MemberChanges {
     }
 
     /**
-     * Whether the other side seems to have given up the handshake that we finished, as it happens on busy machines: it would never know us, and answer
-     * without taking anything in. Valkey asks it to meet us again since 8.1; redis 7.0 leaves it so. True once per time of a handshake.
+     * Whether to resend MEET because the peer seems to have abandoned the handshake that we completed, as happens on busy machines.
+     * The peer would otherwise answer our pings but never learn about us. Valkey resends since 8.1; redis 7.0 does not.
+     * True at most once per handshake timeout.
      */
     boolean mustMeetAgain(KnownNode node) {
         boolean must =
@@ -67,7 +68,7 @@ final class MemberChanges {
         return must;
     }
 
-    /** The other side of a handshake said who it is. */
+    /** Completes a handshake: gives the node its real id and role. */
     void completeHandshake(KnownNode node, NodeId id, int senderFlags) {
         state.log(LogLevel.DEBUG, "Handshake with node " + id + " completed.");
         node.set(BusFlags.HANDSHAKE, false);
@@ -77,7 +78,7 @@ final class MemberChanges {
         state.todo.save();
     }
 
-    /** A known node spoke of one that we do not know: it is a member at once, unless it was forgotten on purpose. */
+    /** Adds an unknown node from gossip as a member at once, unless it has no address or is on the blacklist. */
     void heardOf(NodeId id, int flags, BusAddress address) {
         if ((flags & BusFlags.NOADDR) == 0 && !blacklist.isBanned(id, state.now())) {
             int kept = flags & ~(BusFlags.MYSELF | BusFlags.HANDSHAKE | BusFlags.MEET);
@@ -87,7 +88,7 @@ final class MemberChanges {
         }
     }
 
-    /** Makes a node a master or a replica, against its flags if necessary. */
+    /** Clears the MASTER flag if REPLICA is set too, so that a node never has both roles. */
     private static int oneRole(int flags) {
         return (flags & BusFlags.REPLICA) != 0 ? flags & ~BusFlags.MASTER : flags;
     }
@@ -104,7 +105,7 @@ final class MemberChanges {
         state.remove(node);
     }
 
-    /** Another node answers at its address. */
+    /** Clears a node's address and closes its link, because another node answers at that address. */
     void lostAddress(KnownNode node) {
         node.set(BusFlags.NOADDR, true);
         node.moveTo(BusAddress.NONE);
@@ -112,17 +113,14 @@ final class MemberChanges {
         state.todo.save();
     }
 
-    /** The node is somewhere else now; our link to the old place is useless. */
+    /** Changes a node's address and closes our link to the old one. */
     void moved(KnownNode node, BusAddress address) {
         links.close(node.link);
         node.moveTo(address);
         node.set(BusFlags.NOADDR, false);
     }
 
-    /**
-     * Takes over the address that a node's message shows, if it came on another link than ours to it
-     * ({@code nodeUpdateAddressIfNeeded}).
-     */
+    /** Adopts the address from a node's message, unless the message came on our outbound link to it ({@code nodeUpdateAddressIfNeeded}). */
     void updateAddress(KnownNode node, ClusterLink link, BusAddress announced) {
         if (link.equals(node.link)) {
             return;

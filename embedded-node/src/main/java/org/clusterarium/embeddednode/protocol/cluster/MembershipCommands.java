@@ -63,8 +63,8 @@ final class MembershipCommands {
     }
 
     /**
-     * Redis-server leaves it to its next pings to tell of the new role. All nodes are told at once here: since a newborn cluster is ok without
-     * delay, who asks for its nodes then would still see masters without slots.
+     * CLUSTER REPLICATE. Broadcasts the new role at once, whereas redis-server waits for its next pings.
+     * A new cluster here is ok without delay, so a client would otherwise still see the replicas as masters without slots.
      */
     void replicate(CommandCall call) {
         KnownNode master = ClusterArguments.node(state, call.args()[2]);

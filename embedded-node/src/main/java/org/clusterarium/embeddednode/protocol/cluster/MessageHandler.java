@@ -3,11 +3,11 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
 /**
- * What one kind of message does to us.
+ * Handles one kind of bus message.
  *
  * @param <M> kind of message
  */
 interface MessageHandler<M extends BusMessage> {
-    /** The common part (sender known, epochs, time of last data) was done before. */
+    /** Handles a message. The sender has already been identified, and its epochs and the time of its last message updated. */
     void handle(IncomingMessage<M> incoming);
 }

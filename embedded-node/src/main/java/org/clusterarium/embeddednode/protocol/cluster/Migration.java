@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
-/** A migration of slots as this node knows it, at work or over: what {@link SlotExport} and {@link SlotImport} have in common. */
+/** An atomic slot migration, running or finished, as this node knows it: the base of {@link SlotExport} and {@link SlotImport}. */
 abstract class Migration {
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -54,7 +54,7 @@ abstract class Migration {
     /** Sends a message of the protocol to the other node. */
     abstract void send(byte[] bytes);
 
-    /** The connection is needed no more. */
+    /** Closes the connection to the other node. */
     abstract void disconnect();
 
     MigrationState state() {
@@ -93,7 +93,7 @@ abstract class Migration {
         send(CommandEncoder.encode("CLUSTER", "SYNCSLOTS", subcommand));
     }
 
-    /** Each second both sides show that they live. */
+    /** Sends an ACK once per second as a keepalive. */
     void acknowledgeEachSecond() {
         if (env.nowMillis() - sentMillis >= MILLIS_PER_SECOND) {
             sentMillis = env.nowMillis();
@@ -101,7 +101,7 @@ abstract class Migration {
         }
     }
 
-    /** Its entry in CLUSTER GETSLOTMIGRATIONS. A replica of the target knows no nodes. */
+    /** Writes this migration's entry of CLUSTER GETSLOTMIGRATIONS. A replica of the target omits source and target, which it does not know. */
     void write(ReplyWriter reply) {
         reply.map(source == null ? 10 : 12);
         text(reply, "name", name);

@@ -24,7 +24,7 @@ final class MigrationCommands {
         this.migrations = migrations;
     }
 
-    /** Ranges of slots of one owner, and where the arguments go on. */
+    /** Parsed slot ranges, their common owner, and the index of the next argument. */
     private record Ranges(List<SlotRange> ranges, KnownNode owner, int end) {
         SlotSet slots() {
             return SlotSet.ofRanges(ranges);
@@ -256,7 +256,7 @@ final class MigrationCommands {
         call.reply().ok();
     }
 
-    /** What the source of an import says. */
+    /** Advances an import on a SYNCSLOTS sub-command from its source. */
     private void step(Client client, byte[] word) {
         String name = Arguments.text(word).toUpperCase(java.util.Locale.ROOT);
         if (!List.of("ACK", "SNAPSHOT-EOF", "PAUSED", "FAILOVER-GRANTED", "REQUEST-PAUSE", "REQUEST-FAILOVER")

@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
-/** Where a migration of slots is, named as CLUSTER GETSLOTMIGRATIONS shows it ({@code slotMigrationJobStateToString} of Valkey 9). */
+/** The state of a slot migration, named as CLUSTER GETSLOTMIGRATIONS shows it ({@code slotMigrationJobStateToString} of Valkey 9). */
 enum MigrationState {
     // The source
     CONNECTING("connecting"),

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** MODULE: for a server module. This node loads no modules, so it does what a server does that lacks the addressed one. */
+/** Handles MODULE messages. This node loads no modules, so it only logs the message, like a server that lacks the addressed module. */
 final class ModuleHandler implements MessageHandler<BusMessage.Module> {
     private final ClusterState state;
 

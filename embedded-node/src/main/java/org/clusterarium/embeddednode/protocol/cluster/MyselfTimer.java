@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusAddress;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Ten times a second: takes over what CONFIG SET may have changed about ourselves ({@code clusterUpdateMyself*}). */
+/** Ten times a second: applies CONFIG SET changes to our own entry in the node table ({@code clusterUpdateMyself*}). */
 final class MyselfTimer {
     private final ClusterState state;
 

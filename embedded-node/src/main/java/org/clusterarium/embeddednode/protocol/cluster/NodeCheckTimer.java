@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.jspecify.annotations.Nullable;
 
-/** Ten times a second: who must be pinged, who did not answer in time ({@code clusterCron}, main loop). */
+/** Ten times a second: pings the nodes that are due and flags those that timed out as PFAIL ({@code clusterCron}, main loop). */
 final class NodeCheckTimer {
     private final ClusterState state;
     private final BusLinks links;
@@ -57,7 +57,7 @@ final class NodeCheckTimer {
         }
     }
 
-    /** Half the time is over without any data: perhaps only this connection is broken. */
+    /** Whether the link has delivered no data for half the node timeout, so that perhaps only this connection is broken. */
     private static boolean isLinkStale(KnownNode node, long now, long timeout) {
         return node.link != null
                 && now - node.link.createdMillis > timeout
@@ -65,7 +65,7 @@ final class NodeCheckTimer {
                 && now - node.dataReceivedMillis > timeout / 2;
     }
 
-    /** The replica that waits to hear how much it has to copy before it takes our place. */
+    /** The replica that requested a manual failover and waits for our final offset; null if there is none. */
     private @Nullable KnownNode asksForManualFailover() {
         return state.myself.isMaster() && state.manualFailover.active() ? state.manualFailover.replica : null;
     }

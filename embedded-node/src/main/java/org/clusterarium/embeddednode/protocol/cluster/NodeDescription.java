@@ -8,7 +8,7 @@ import org.clusterarium.model.topology.SlotRange;
 
 /** The line of a node in CLUSTER NODES and nodes.conf ({@code clusterGenNodeDescription}). */
 final class NodeDescription {
-    /** Characters of a usual line, or somewhat more. */
+    /** A generous estimate of a line's length, for sizing buffers. */
     static final int LINE = 160;
 
     private final ClusterState state;

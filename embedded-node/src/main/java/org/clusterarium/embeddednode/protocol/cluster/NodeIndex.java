@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeIndex {
     private final NodeNumbers numbers;
     private @Nullable KnownNode[] members = new @Nullable KnownNode[16];
-    /** Those in handshake, whose ids are temporary. */
+    /** Nodes in handshake, whose ids are temporary. */
     private final Map<NodeId, KnownNode> strangers = new LinkedHashMap<>();
 
     NodeIndex(NodeNumbers numbers) {
@@ -31,7 +31,7 @@ final class NodeIndex {
         return number >= 0 && number < members.length ? members[number] : null;
     }
 
-    /** Members have numbers below this one. */
+    /** The exclusive upper bound of member numbers. */
     int size() {
         return Math.min(members.length, numbers.size());
     }
@@ -40,7 +40,7 @@ final class NodeIndex {
         return strangers.isEmpty() ? List.of() : List.copyOf(strangers.values());
     }
 
-    /** Members get a number. */
+    /** Adds a node, and assigns it a number unless it is in handshake. */
     void put(KnownNode node) {
         if (node.inHandshake()) {
             strangers.put(node.id, node);

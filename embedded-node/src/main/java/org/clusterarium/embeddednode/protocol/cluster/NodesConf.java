@@ -10,8 +10,8 @@ import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of nodes.conf, as text was parsed. Written as the server does that the node answers as; the auxiliary fields of 7.2 and Valkey are always read
- * ({@code clusterLoadConfig}, {@code clusterSaveConfig}).
+ * The parsed content of nodes.conf ({@code clusterLoadConfig}, {@code clusterSaveConfig}).
+ * It is written in the format of the emulated server; the auxiliary fields of 7.2 and Valkey are always read.
  *
  * @param nodes in the order of the file
  */
@@ -19,7 +19,7 @@ record NodesConf(List<Line> nodes, long currentEpoch, long lastVoteEpoch) {
     /**
      * A node.
      *
-     * @param flags bits with a text
+     * @param flags the node flags that appear in the file
      * @param pingPending the ping-sent field is not 0
      * @param pongReceived the pong-recv field is not 0
      */
@@ -41,7 +41,7 @@ record NodesConf(List<Line> nodes, long currentEpoch, long lastVoteEpoch) {
     /** A migrating or importing slot. */
     record Open(int slot, boolean importing, NodeId peer) {}
 
-    /** The text for nodes.conf, as {@link Effect.SaveClusterConfig} describes it: large simulations save often, and hardly ever read. */
+    /** Supplies the text of nodes.conf lazily, as {@link Effect.SaveClusterConfig} describes: large simulations save often but rarely read the file. */
     static Supplier<String> text(ClusterState state, NodeDescription description) {
         String myself = description.inFile(state.myself);
         String vars = "vars currentEpoch " + Long.toUnsignedString(state.currentEpoch) + " lastVoteEpoch "

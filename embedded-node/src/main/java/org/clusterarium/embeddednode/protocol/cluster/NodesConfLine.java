@@ -135,7 +135,7 @@ final class NodesConfLine {
         if (!NodeId.isValid(text)) {
             throw corrupt("not a node id: " + text);
         }
-        // one text for all nodes of a simulation: they are compared all the time
+        // intern the id: all nodes of a simulation compare ids constantly
         return new NodeId(text.intern());
     }
 

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** PING: always answered; taken in only from members. */
+/** Handles PING: always replies, but processes the content only if the sender is a member. */
 final class PingHandler implements MessageHandler<BusMessage.Ping> {
     private final HeartbeatProcessing heartbeats;
     private final BusSender sender;

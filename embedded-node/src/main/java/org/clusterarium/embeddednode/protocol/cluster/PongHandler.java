@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 
-/** PONG: the answer to our ping, or unrequested news. */
+/** Handles PONG: the reply to our ping, or an unsolicited state update. */
 final class PongHandler implements MessageHandler<BusMessage.Pong> {
     private final ClusterState state;
     private final HeartbeatProcessing heartbeats;

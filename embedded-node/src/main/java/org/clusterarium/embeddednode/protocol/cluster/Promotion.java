@@ -28,7 +28,7 @@ final class Promotion {
         replaceMaster();
     }
 
-    /** Becomes master and takes all slots of the old master; all nodes hear of it after it is on disk. */
+    /** Becomes master and takes over all slots of the old master. The change is broadcast after it is saved to disk. */
     void replaceMaster() {
         KnownNode myself = state.myself;
         KnownNode former = myself.master;

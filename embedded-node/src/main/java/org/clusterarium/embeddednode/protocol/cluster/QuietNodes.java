@@ -9,12 +9,12 @@ import org.clusterarium.embeddednode.protocol.bus.GossipSubject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that no node calls down. Nothing but the times of our last ping and of their last answer changes
- * then. Nearly all that heartbeats say is about such nodes, and it is read and written here, without a look at the rows of the node table. In a large simulation those
- * lie in slow memory; of this, two bytes for each node are read, which for thousands of nodes are less than a page.
+ * A compact cache of the gossip data of "quiet" nodes: members that no node reports as down. Only their ping and pong times change.
+ * Nearly all gossip is about such nodes, and is handled here without touching the node table, which in a large simulation misses the CPU cache.
+ * This cache reads two bytes per node: less than a memory page for thousands of nodes.
  */
 final class QuietNodes {
-    /** Instead of a time. */
+    /** Returned in place of a time for a node that is not in the cache. */
     static final long NOT_QUIET = -1;
 
     private static final int FAILING = BusFlags.PFAIL | BusFlags.FAIL;
@@ -23,9 +23,9 @@ final class QuietNodes {
     /** How far the clocks of two nodes may be apart. */
     private static final long MAX_FUTURE_MILLIS = 500;
 
-    /** Only the last bits of a time in seconds are kept, which are over an hour. */
+    /** Only the lowest bits of a time in seconds are stored; they cover more than an hour. */
     private static final int TIME_BITS = 12;
-    /** A silent node is found within one and a half node timeouts, which must be shorter than that; with a longer timeout, no node is quiet. */
+    /** With a longer node timeout nothing is cached: detecting a silent node takes up to 1.5 timeouts, which must fit into the stored time bits. */
     private static final long LONGEST_TIMEOUT_MILLIS = 1_800_000;
 
     private static final int TIME = (1 << TIME_BITS) - 1;
@@ -36,11 +36,12 @@ final class QuietNodes {
     private final NodeEnvironment env;
     private final NodeNumbers numbers;
     /**
-     * By number; 0 for those that need to be looked after. The lowest bits: when the node last answered us or a node that told us, 0 for never. Above them: how
-     * {@link NodeNumbers#worded} finds what we say of it, 0 if we say nothing. Then: we have no link to it. The highest bit: a ping of ours is not answered yet.
+     * Packed state by node number; 0 if the node is not cached. The lowest bits hold the time of its last pong, direct or from gossip (0 for never).
+     * The next bits select our gossip subject in {@link NodeNumbers#worded}, 0 if we do not gossip about the node.
+     * The next bit means that we have no link to it; the highest bit, that a ping is pending.
      */
     private short[] states = new short[16];
-    /** By number: when that ping was sent, in seconds of Unix time. */
+    /** By node number: when the pending ping was sent, in seconds of Unix time. */
     private int[] pingSeconds = new int[states.length];
 
     QuietNodes(NodeEnvironment env, NodeNumbers numbers) {
@@ -62,7 +63,7 @@ final class QuietNodes {
         return state != 0 && (state & LINKLESS) == 0;
     }
 
-    /** What we say of a quiet node; null if it is not worth telling, and for any other. */
+    /** The gossip subject of a quiet node; null if we do not gossip about it or if it is not quiet. */
     @Nullable
     GossipSubject subject(int number) {
         int wording = (state(number) & WORDING) >> TIME_BITS;
@@ -83,7 +84,7 @@ final class QuietNodes {
         return (state & TIME) == 0 ? 0 : latest - (latest - state & TIME);
     }
 
-    /** No node answered later than in this second of Unix time, by our clock. */
+    /** The latest plausible pong time in seconds of Unix time: now plus the allowed clock skew. */
     long latestSecond() {
         return (env.nowMillis() + MAX_FUTURE_MILLIS) / 1000;
     }
@@ -103,7 +104,7 @@ final class QuietNodes {
         return state != 0 && time(state, latest) >= second;
     }
 
-    /** Keeps what we say of a node if all is well with it. */
+    /** Caches the gossip data of a node if it is quiet. */
     void keep(KnownNode node, GossipSubject subject) {
         if (isQuiet(node)) {
             if (node.number >= states.length) {
@@ -120,7 +121,7 @@ final class QuietNodes {
         return !node.has(TO_BE_WATCHED) && node.unheardSinceMillis == 0 && !node.hasFailReports();
     }
 
-    /** The node needs to be looked after; answers when it last answered, {@link #NOT_QUIET} if it was not quiet. */
+    /** Removes a node from the cache. Returns the time of its last pong in seconds, or {@link #NOT_QUIET} if it was not cached. */
     long wake(int number) {
         if (state(number) == 0) {
             return NOT_QUIET;
@@ -130,7 +131,7 @@ final class QuietNodes {
         return pong;
     }
 
-    /** A quiet node remains quiet when we ping it, and when it answers. */
+    /** Updates the ping and pong times of a cached node. */
     void heartbeat(int number, long pingMillis, long pongMillis) {
         if (state(number) != 0) {
             set(number, states[number] & (WORDING | LINKLESS), pingMillis, pongMillis);
@@ -153,11 +154,11 @@ final class QuietNodes {
     }
 
     /**
-     * Takes in gossip about a quiet node: what it answered others spares it a ping of ours.
+     * Applies gossip about a quiet node. A recent pong that another node received saves us a ping.
      *
-     * @param pong when it answered, in seconds of Unix time
+     * @param pong the gossiped pong time, in seconds of Unix time
      * @param latest as {@link #latestSecond()}
-     * @return false if the row of the node has to be looked at
+     * @return false if the caller must process the entry against the node table
      */
     boolean hear(int number, GossipSubject heard, long pong, long latest) {
         int state = state(number);
@@ -170,7 +171,7 @@ final class QuietNodes {
         return true;
     }
 
-    /** Whether what is kept of a node is what its row says. */
+    /** Whether the cached data of a node matches its entry in the node table. */
     boolean isRight(KnownNode node) {
         GossipSubject subject = subject(node.number);
         return !isQuiet(node.number)

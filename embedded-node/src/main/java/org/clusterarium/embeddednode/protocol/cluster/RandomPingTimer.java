@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.jspecify.annotations.Nullable;
 
-/** Once a second: pings, of five nodes drawn by chance, the one we heard of least recently. */
+/** Once a second: picks five random nodes and pings the one with the oldest pong. */
 final class RandomPingTimer {
     private static final int DRAWS = 5;
 

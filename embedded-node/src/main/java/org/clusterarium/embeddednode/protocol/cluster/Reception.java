@@ -6,7 +6,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What every received message does before its handler runs ({@code clusterProcessPacket}, first part). */
+/** Receives bus messages: identifies the sender, updates its epochs and offset, then calls the handler ({@code clusterProcessPacket}, first part). */
 final class Reception {
     private final ClusterState state;
     private final BusLinks links;

@@ -5,8 +5,8 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 /** Ten times a second: gives up old handshakes, connects to nodes without a link ({@code clusterNodeCronHandleReconnect}). */
 final class ReconnectTimer {
     /**
-     * Valkey 9 tries so often within a node timeout to reach a node, redis-server and older versions of Valkey each time: where hundreds are dead, that keeps the others
-     * busy. Counted with valkey-server 9.1.2, at three node timeouts.
+     * Connection attempts per node timeout in Valkey 9, counted with valkey-server 9.1.2 at three different timeouts.\nredis-server and older Valkey retry in every
+     * round, which keeps them busy when hundreds of nodes are dead.
      */
     private static final int VALKEY_ATTEMPTS = 20;
 
@@ -14,7 +14,7 @@ final class ReconnectTimer {
     private final BusLinks links;
     private final MemberChanges membership;
     private final BusSender sender;
-    /** A node that was tried after this is not tried again yet. */
+    /** Only nodes whose last connection attempt was at or before this time are tried again. */
     private long triedBeforeMillis;
 
     ReconnectTimer(ClusterState state, BusLinks links, MemberChanges membership, BusSender sender) {

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.model.topology.HashSlot;
 import org.jspecify.annotations.Nullable;
 
-/** Who serves a command ({@code getNodeByQuery}); the order of the checks is part of the protocol. */
+/** Decides whether this node serves a command or redirects it ({@code getNodeByQuery}). The order of the checks is part of the protocol. */
 final class Redirection {
     private static final String TRY_AGAIN = "TRYAGAIN Multiple keys request during rehashing of slot";
 

@@ -25,7 +25,7 @@ final class ReplicaMigration {
         if (master == null || !state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION)) {
             return;
         }
-        // replicas come, go and fail with a change of nodes.conf only
+        // replicas are added, removed or marked failed only together with a change of nodes.conf
         if (settledAt == state.todo.changes()) {
             return;
         }

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 
-/** Ten times a second: what a replica has to do. */
+/** Ten times a second: starts replication, and advances manual failover, election and replica migration. */
 final class ReplicaTimer {
     private final ClusterState state;
     private final ManualFailover manualFailover;
@@ -28,7 +28,7 @@ final class ReplicaTimer {
         }
     }
 
-    /** After a start the master is known from nodes.conf, but replication has not been told yet. */
+    /** Starts replication after a restart, when the master is known only from nodes.conf. */
     private void startReplication() {
         KnownNode master = state.myself.master;
         boolean off = state.env.replication().masterHost() == null;

@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 import org.clusterarium.model.topology.HashSlot;
 
-/** Sub-commands that only tell. */
+/** The read-only sub-commands of CLUSTER. */
 final class ReportCommands {
     private final ClusterCore core;
     private final ClusterState state;

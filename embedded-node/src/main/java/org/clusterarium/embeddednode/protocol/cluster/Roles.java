@@ -6,7 +6,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Masters and replicas change places ({@code clusterSetNodeAsMaster}, {@code clusterSetMaster}). */
+/** Changes the role of this node and of its peers in the node table ({@code clusterSetNodeAsMaster}, {@code clusterSetMaster}). */
 final class Roles {
     private final ClusterState state;
     private final ManualFailover manualFailover;
@@ -16,7 +16,7 @@ final class Roles {
         this.manualFailover = manualFailover;
     }
 
-    /** A peer says which role it has. */
+    /** Applies the role that a peer announces; {@code masterId} is null if the peer is a master. */
     void observe(KnownNode node, @Nullable NodeId masterId) {
         if (masterId == null) {
             becomeMaster(node);
@@ -36,7 +36,7 @@ final class Roles {
         }
     }
 
-    /** Makes a node a master in our table; of ourselves, replication is told by the caller. */
+    /** Makes a node a master in our table. If the node is ourselves, the caller must also switch replication. */
     void becomeMaster(KnownNode node) {
         if (node.isMaster()) {
             return;

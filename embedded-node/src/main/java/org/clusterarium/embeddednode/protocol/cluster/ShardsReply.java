@@ -25,8 +25,8 @@ final class ShardsReply {
     }
 
     /**
-     * Servers after 7.0 keep a master that was replaced in its shard; 7.0 shows it as one of its own. Nodes that tell no shard, which are those
-     * of 7.0, are grouped by their master here.
+     * Groups the nodes by shard. Servers after 7.0 keep a replaced master in its shard; 7.0 shows it as a separate shard.
+     * Nodes without a shard id (7.0) are grouped by their master.
      */
     private List<List<KnownNode>> shards() {
         Map<String, List<KnownNode>> shards = new LinkedHashMap<>();

@@ -15,15 +15,15 @@ import org.clusterarium.embeddednode.resp.RequestDecoder;
 import org.clusterarium.model.topology.SlotRange;
 
 /**
- * The source's side of a migration of slots. Valkey sends what a forked process sees; here each slot is sent as a whole in one step, and from then on
- * what changes in it, which comes to the same: commands never concern two slots.
+ * The source's side of an atomic slot migration. It sends each slot whole in one step, and afterwards streams the writes to that slot.
+ * Valkey sends a snapshot from a forked process instead. The result is the same, because no command touches two slots.
  */
 final class SlotExport extends Migration {
     /** Bytes to send between two rounds of the timers, so that clients are served meanwhile. */
     private static final int BYTES_PER_ROUND = 8 << 20;
 
     private static final long PAUSE_MILLIS = 2 * ManualFailover.TIMEOUT_MILLIS;
-    /** The target's claim must have come in this time after it was granted ({@code CLUSTER_OPERATION_TIMEOUT}). */
+    /** How long the source waits for the target to claim the slots after granting the failover ({@code CLUSTER_OPERATION_TIMEOUT}). */
     private static final long CLAIM_MILLIS = 2000;
 
     private static final byte[] RESTORE = Arguments.bytes("RESTORE");
@@ -40,7 +40,7 @@ final class SlotExport extends Migration {
     private final BitSet left;
     private long pausedUntilMillis;
 
-    /** @param link its number, which nothing else has */
+    /** @param link a unique number for the link to the target */
     SlotExport(ClusterState cluster, List<SlotRange> ranges, KnownNode receiver, long link) {
         super(
                 cluster.env,
@@ -181,7 +181,7 @@ final class SlotExport extends Migration {
         }
     }
 
-    /** A round of the timers. */
+    /** Advances the migration on a timer tick, and fails it if the write pause has expired. */
     void tick() {
         if (pausedUntilMillis > 0 && cluster.now() >= pausedUntilMillis) {
             boolean granted = state() == MigrationState.FAILOVER_GRANTED;
@@ -224,7 +224,7 @@ final class SlotExport extends Migration {
         }
     }
 
-    /** A write in a slot. What was not sent yet will be sent as it is then. */
+    /** Forwards a write to the target if its slot was already sent. Other slots will include the write when they are sent. */
     void written(int slot, byte[][] command) {
         if (!isOver() && sent.get(slot)) {
             send(CommandEncoder.encode(command));

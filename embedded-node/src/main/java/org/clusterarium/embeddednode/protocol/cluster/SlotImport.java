@@ -8,7 +8,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.jspecify.annotations.Nullable;
 
-/** The target's side of a migration of slots, or what a replica of the target knows of it: then there is neither source nor client. */
+/** The target's side of an atomic slot migration. On a replica of the target it only records the import, and has no source and no client. */
 final class SlotImport extends Migration {
     private final NodeEnvironment env;
     private @Nullable Client client;
@@ -20,7 +20,7 @@ final class SlotImport extends Migration {
         client.isMasterLink = true;
     }
 
-    /** What our master imports, or did when a file was written. */
+    /** Records an import that runs on our master, or that was running when the loaded file was written. */
     SlotImport(NodeEnvironment env, String name, List<SlotRange> ranges) {
         super(env, name, ranges, null, null, MigrationState.OCCURRING_ON_PRIMARY);
         this.env = env;

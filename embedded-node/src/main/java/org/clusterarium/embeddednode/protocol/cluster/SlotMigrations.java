@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
-/** The migrations of slots that this node knows, the newest first ({@code cluster_migrateslots.c} of Valkey 9). */
+/** Tracks and drives the atomic slot migrations of this node, newest first ({@code cluster_migrateslots.c} of Valkey 9). */
 final class SlotMigrations {
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -24,7 +24,7 @@ final class SlotMigrations {
     private final EpochRules epochs;
     private final BusSender sender;
     private final List<Migration> jobs = new ArrayList<>();
-    /** Numbers of links are used once in a node: these begin far above those of MIGRATE. */
+    /** The last link number used. Numbers are unique within a node, so these start far above those of MIGRATE. */
     private long lastLink = 1L << 48;
 
     private int running;
@@ -35,7 +35,7 @@ final class SlotMigrations {
         this.sender = sender;
     }
 
-    /** Whether one is at work. */
+    /** Whether any migration is running. */
     boolean isRunning() {
         return running > 0;
     }
@@ -76,7 +76,7 @@ final class SlotMigrations {
         job.connect();
     }
 
-    /** False when there was nothing to cancel. */
+    /** Cancels all running exports; returns false if there were none. */
     boolean cancelExports() {
         List<Migration> exports = atWork().stream().filter(Migration::isExport).toList();
         exports.forEach(job -> job.end(MigrationState.CANCELLED, ""));
@@ -84,7 +84,7 @@ final class SlotMigrations {
         return !exports.isEmpty();
     }
 
-    /** Handles what comes over links that {@link SlotExport} opened; others are none of ours. */
+    /** Handles inputs from links that a {@link SlotExport} opened, and ignores those of other links. */
     void handle(Input input) {
         if (!isRunning()) {
             return;
@@ -117,7 +117,7 @@ final class SlotMigrations {
         return null;
     }
 
-    /** This node changed its dataset; without keys it may be that all of it is gone. */
+    /** Passes a write on to the running exports. FLUSHALL and FLUSHDB fail all running migrations. */
     void written(byte[][] command, List<byte[]> keys) {
         if (keys.isEmpty()) {
             if (Arguments.is(command[0], "flushall") || Arguments.is(command[0], "flushdb")) {
@@ -171,7 +171,7 @@ final class SlotMigrations {
         finish(job, MigrationState.SUCCESS, "");
     }
 
-    /** Our master, or a file, tells how an import ended. */
+    /** Ends an import with the result from our master or from a loaded file. */
     void finished(String name, MigrationState end, String message) {
         for (Migration job : jobs) {
             if (job.name.equals(name) && !job.isOver()) {
@@ -219,7 +219,7 @@ final class SlotMigrations {
 
     // ---- both
 
-    /** A round of the timers. */
+    /** Advances the running migrations on a timer tick, and fails those that timed out. */
     void tick() {
         if (!isRunning()) {
             return;
@@ -239,7 +239,7 @@ final class SlotMigrations {
         recount();
     }
 
-    /** Owners of slots, or our role, may have changed. */
+    /** Completes or fails migrations after a possible change of slot owners or of our role. */
     void settle() {
         if (!isRunning()) {
             return;

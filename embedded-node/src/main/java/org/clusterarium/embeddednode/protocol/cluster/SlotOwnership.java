@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
-/** Who owns which slot: claims with larger epochs win ({@code clusterUpdateSlotsConfigWith}). */
+/** Applies slot claims to the owner table: the claim with the larger epoch wins ({@code clusterUpdateSlotsConfigWith}). */
 final class SlotOwnership {
     private final ClusterState state;
     private final Roles roles;
@@ -19,7 +19,7 @@ final class SlotOwnership {
         this.sender = sender;
     }
 
-    /** Rebinds the slots that a master claims with a sufficient epoch, and draws the consequences for this node. */
+    /** Assigns the slots that a master claims with a sufficient epoch. If we lose slots, deletes their keys or becomes a replica of the claimant. */
     void apply(KnownNode claimant, long epoch, SlotSet claimed) {
         KnownNode myself = state.myself;
         if (claimant.equals(myself)) {
@@ -60,7 +60,7 @@ final class SlotOwnership {
         }
     }
 
-    /** During a reshard each message claims thousands of slots, of which only a few are new. */
+    /** The claimed slots that the claimant does not own yet. During resharding a message claims thousands of slots, but only a few are new. */
     private static BitSet newClaims(KnownNode claimant, SlotSet claimed) {
         return claimed.minus(claimant.slots()).toBits();
     }
@@ -90,7 +90,7 @@ final class SlotOwnership {
         return true;
     }
 
-    /** Tells a node that claims slots of an owner with a larger epoch; once per message. */
+    /** Sends an UPDATE to a node that claims slots whose owner has a larger epoch; at most one per message. */
     void correct(KnownNode claimant, long epoch, SlotSet claimed) {
         BitSet claims = newClaims(claimant, claimed);
         for (int slot = claims.nextSetBit(0); slot >= 0; slot = claims.nextSetBit(slot + 1)) {

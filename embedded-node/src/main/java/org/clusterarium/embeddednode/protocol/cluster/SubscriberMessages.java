@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
-/** Where published messages of other nodes end: at this node's subscribers. */
+/** Delivers messages published on other nodes to this node's subscribers. */
 @FunctionalInterface
 public interface SubscriberMessages {
     /**

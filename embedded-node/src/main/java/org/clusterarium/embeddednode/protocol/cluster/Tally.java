@@ -3,10 +3,7 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.topology.HashSlot;
 
-/**
- * Slots and nodes by their state, kept up to date with every change instead of being counted again: a cluster of thousands that forms or fails asks after nearly
- * every message.
- */
+/** Counts of slots and nodes by state. They are updated incrementally, because a large cluster that forms or fails needs them after nearly every message. */
 final class Tally {
     private static final int SLOTS = 2 * HashSlot.COUNT - 1;
     private static final int STATES = BusFlags.MASTER | BusFlags.PFAIL | BusFlags.FAIL;
@@ -76,7 +73,7 @@ final class Tally {
         }
     }
 
-    /** Whether counting all nodes again gives the same. */
+    /** Whether a full recount of the nodes gives the same totals. */
     boolean isOf(Iterable<KnownNode> nodes) {
         Tally again = new Tally();
         for (KnownNode node : nodes) {

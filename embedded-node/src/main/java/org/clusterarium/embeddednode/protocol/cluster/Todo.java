@@ -24,9 +24,9 @@ final class Todo {
     }
 
     /**
-     * nodes.conf changed by what others can tell again: a crash may forget it, as if the message had come later. Synced at the next round,
-     * at most 100 ms from now, since resharding makes hundreds of such changes in a second. redis-server syncs each of them, but reads them in
-     * batches, because its bus links leave Nagle's algorithm on.
+     * Marks a change of nodes.conf that peers would send again, so losing it in a crash equals a delayed message.
+     * It is synced in the next cron round, within 100 ms, because resharding makes hundreds of such changes per second.\nredis-server syncs each one, but receives
+     * them in batches, because its bus links leave Nagle's algorithm on.
      */
     void saveDurablyInRound() {
         save = true;
@@ -34,20 +34,20 @@ final class Todo {
         fsyncInRound = true;
     }
 
-    /** A round of {@link ClusterCron} ends: what waited for it is due. */
+    /** Ends a round of {@link ClusterCron}: a deferred sync becomes due. */
     void endRound() {
         save |= fsyncInRound;
         fsync |= fsyncInRound;
     }
 
-    /** nodes.conf changed and perhaps our opinion of the cluster with it. */
+    /** Marks nodes.conf as changed and requests a new evaluation of the cluster state. */
     void saveAndUpdateState() {
         save = true;
         changes++;
         updateState = true;
     }
 
-    /** How often what nodes.conf tells has changed. */
+    /** The number of changes to the content of nodes.conf so far. */
     long changes() {
         return changes;
     }

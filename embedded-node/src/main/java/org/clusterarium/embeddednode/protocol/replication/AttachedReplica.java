@@ -16,7 +16,7 @@ final class AttachedReplica {
         this.client = client;
     }
 
-    /** What it announced, else where it connects from. */
+    /** The IP that the replica announced, or else the one it connects from. */
     String ip() {
         String address = client.remoteAddress();
         int colon = address.lastIndexOf(':');

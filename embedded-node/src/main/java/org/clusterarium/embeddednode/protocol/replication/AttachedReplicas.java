@@ -31,7 +31,7 @@ final class AttachedReplicas {
         lastPingMillis = node.nowMillis() - Directives.REPL_PING_REPLICA_PERIOD.defaultValue() * 1000;
     }
 
-    /** The replica that this client is, or is becoming. */
+    /** Returns the replica entry of a client, creating it if necessary. */
     AttachedReplica introduce(Client client) {
         return byClient.computeIfAbsent(client.id(), id -> new AttachedReplica(client));
     }
@@ -59,7 +59,7 @@ final class AttachedReplicas {
         }
     }
 
-    /** Closes all of them; they come back for a partial resynchronisation ({@code disconnectSlaves}). */
+    /** Closes all replica connections; the replicas then reconnect for a partial resynchronisation ({@code disconnectSlaves}). */
     void disconnectAll() {
         for (AttachedReplica replica : online()) {
             node.clients().close(replica.client);
@@ -99,7 +99,7 @@ final class AttachedReplicas {
         }
     }
 
-    /** Times: pings (a master only), dead replicas, the end of an unused backlog. */
+    /** Periodic work: pings the replicas (master only), disconnects those that timed out, and frees an unused backlog. */
     void tick(boolean isMaster) {
         long now = node.nowMillis();
         List<AttachedReplica> online = online();

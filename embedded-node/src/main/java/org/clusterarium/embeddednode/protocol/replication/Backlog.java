@@ -31,7 +31,7 @@ final class Backlog {
         return firstOffset;
     }
 
-    /** Bytes of memory taken, more than are held. */
+    /** The allocated bytes, which can be more than the bytes stored. */
     int capacity() {
         return ring.length;
     }

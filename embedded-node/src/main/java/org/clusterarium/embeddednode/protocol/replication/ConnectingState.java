@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.replication;
 
 import org.clusterarium.embeddednode.core.LogLevel;
 
-/** The connection was asked for. */
+/** The phase of the master link while the TCP connection is being opened. */
 final class ConnectingState implements MasterLinkState {
     private final MasterFollower follower;
     private final long sinceMillis;

@@ -9,8 +9,8 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FAILOVER ({@code failoverCommand}): a master keeps writes waiting until a replica has everything, follows it, and asks it to be the master. For example, a
- * master at offset 100 whose replica has confirmed 90 waits for ten bytes more; then nothing that it acknowledged is missing there.
+ * Runs the FAILOVER command ({@code failoverCommand}): the master pauses writes until a replica has caught up, then swaps roles with it.
+ * For example, a master at offset 100 whose replica has confirmed 90 waits for ten more bytes, so that no acknowledged write is lost.
  */
 final class CoordinatedFailover {
     private final NodeEnvironment node;
@@ -132,7 +132,7 @@ final class CoordinatedFailover {
         return null;
     }
 
-    /** Goes on when a replica has confirmed something, or time has passed. */
+    /** Hands over if the target replica has caught up, or handles the timeout. Called on every replica ACK and timer tick. */
     void check() {
         if (state != State.WAITING) {
             return;
@@ -163,12 +163,12 @@ final class CoordinatedFailover {
         node.replication().replicateFrom(successor.host(), successor.port());
     }
 
-    /** Whether the next request for a synchronisation asks its receiver to be the master. */
+    /** Whether the next PSYNC carries FAILOVER, which asks its receiver to become master. */
     boolean asksForPromotion() {
         return state == State.HANDING_OVER;
     }
 
-    /** The successor has answered. */
+    /** Handles the target's reply to PSYNC FAILOVER: completes the failover or aborts it. */
     void answered(boolean accepted) {
         if (state == State.HANDING_OVER) {
             if (accepted) {

@@ -12,8 +12,8 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
 
 /**
- * PING, then AUTH and the REPLCONFs back to back, then PSYNC; replies come in order, one line each
- * ({@code syncWithMaster}, fact sheet section 1).
+ * The handshake phase of the master link: sends PING, then AUTH and the REPLCONFs back to back, then PSYNC.
+ * Replies come in order, one line each ({@code syncWithMaster}, fact sheet section 1).
  */
 final class HandshakeState implements MasterLinkState {
     private static final int LONGEST_LINE = 1024;

@@ -92,7 +92,7 @@ final class MasterFollower {
         return canContinue;
     }
 
-    /** Milliseconds of Unix time when a synchronised link broke, 0 when none ever did since this node follows. */
+    /** When a synchronised link last broke, in Unix milliseconds; 0 if none has since this node became a replica. */
     long downSinceMillis() {
         return downSinceMillis;
     }
@@ -101,7 +101,7 @@ final class MasterFollower {
         return nowMillis() - sinceMillis > config().get(Directives.REPL_TIMEOUT) * 1000;
     }
 
-    /** Names the master of the configuration file. The node is a replica from now on, though it connects later. */
+    /** Sets the master from the configuration file. The node is a replica from now on, though it connects later. */
     void configure(String newHost, int newPort) {
         host = newHost;
         port = newPort;
@@ -123,7 +123,7 @@ final class MasterFollower {
         connect();
     }
 
-    /** The dataset is that of our history: a master that knows it may continue it. */
+    /** Uses this node's own replication id and offset as the cached master, so that a partial resync is possible. */
     void resumeFromOwnHistory() {
         canContinue = true;
         masterClient.db = 0;
@@ -186,7 +186,7 @@ final class MasterFollower {
         node.emit(new Effect.OpenMasterLink(link, host, port, config().get(Directives.BIND_SOURCE_ADDR)));
     }
 
-    /** A synchronised link is opened again at once, so that the master's backlog still reaches; others wait for the next attempt. */
+    /** Handles a broken link. A synchronised link reconnects at once, while the master's backlog still covers our offset; others wait for the next attempt. */
     private void lost(String reason) {
         MasterLinkState broken = state;
         if (broken == null) {
@@ -227,7 +227,7 @@ final class MasterFollower {
         closeLink();
     }
 
-    /** The data are no longer those of the master: only a full synchronisation makes them equal again. */
+    /** Closes the link and forces a full sync, because the dataset has diverged from the master's. */
     void synchroniseAgain() {
         closeLink();
         forgetCachedMaster();
@@ -250,7 +250,7 @@ final class MasterFollower {
         }
     }
 
-    /** The master's history goes on under this id. Our own replicas learn it by connecting again. */
+    /** Adopts a new replication id from the master. Our own replicas are disconnected, so that they learn it when they reconnect. */
     void masterIdIs(String id) {
         if (!id.equals(history.id())) {
             history.continueAs(id);
@@ -282,7 +282,7 @@ final class MasterFollower {
         synchronised(true, leftover);
     }
 
-    /** The stream begins. */
+    /** Enters the streaming phase after a full or partial sync. */
     void synchronised(boolean full, byte[] leftover) {
         canContinue = false;
         trace(full);
@@ -311,7 +311,7 @@ final class MasterFollower {
         node.atomically(commands);
     }
 
-    /** A replica that cannot store what its master sends ends, because it would not be a copy. */
+    /** Executes a command from the master. Exits the process if the write cannot be persisted, because the replica would no longer be a copy. */
     void execute(Client client, byte[][] command) {
         boolean isUnsafe = node.persistence().refusalOfWrites() != null
                 && !node.config().get(Directives.REPLICA_IGNORE_DISK_WRITE_ERRORS)
@@ -324,7 +324,7 @@ final class MasterFollower {
         }
     }
 
-    /** Bytes of the stream became part of the dataset. */
+    /** Advances the offset by stream bytes that were applied, and forwards them to our own replicas. */
     void applied(byte[] bytes) {
         replicas.forward(bytes);
     }

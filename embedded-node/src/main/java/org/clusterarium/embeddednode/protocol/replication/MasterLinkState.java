@@ -1,14 +1,14 @@
 package org.clusterarium.embeddednode.protocol.replication;
 
-/** What a replica does with its connection to the master; one class per phase ({@code REPL_STATE_*}). */
+/** One phase of a replica's connection to its master; there is one class per phase ({@code REPL_STATE_*}). */
 interface MasterLinkState {
     /** Bytes came from the master, in order. */
     void received(byte[] bytes);
 
-    /** Time passed. */
+    /** Called on every timer tick, for timeouts and periodic work. */
     void tick();
 
-    /** As ROLE names the phase. */
+    /** The name of this phase in the ROLE reply. */
     String roleName();
 
     /** The connection broke in this phase. */

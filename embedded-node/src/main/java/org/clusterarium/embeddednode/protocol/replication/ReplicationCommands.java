@@ -175,7 +175,7 @@ final class ReplicationCommands {
         return new String(call.args()[index], UTF_8);
     }
 
-    /** The number, or the smallest one for anything that is none. */
+    /** Parses a number; returns {@code Long.MIN_VALUE} if the text is not one. */
     private static long number(String text) {
         try {
             return Long.parseLong(text);

@@ -24,7 +24,7 @@ public final class ReplicationCore implements ReplicationService {
     private final CoordinatedFailover failover;
     private boolean started;
 
-    /** The environment's random and config must be usable already; its other parts are asked later. */
+    /** Creates the replication part. The environment's random and config must already be usable; its other parts are accessed later. */
     public ReplicationCore(NodeEnvironment node) {
         this.node = node;
         this.history = new ReplicationHistory(node.random().fork());

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.replication;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Which stream of writes this dataset is the result of, and how far: replication ids, offset, backlog (fact sheet section 4). */
+/** The replication ids, offset and backlog: which stream of writes produced this dataset, and up to where (fact sheet section 4). */
 final class ReplicationHistory {
     static final String NO_ID = "0".repeat(40);
     private static final int ID_LENGTH = 40;
@@ -59,7 +59,7 @@ final class ReplicationHistory {
         backlog = null;
     }
 
-    /** A new history without a past ({@code changeReplicationId} and {@code clearReplicationId2}). */
+    /** Starts a new history: generates a new replication id and clears the second one ({@code changeReplicationId}, {@code clearReplicationId2}). */
     void begin() {
         id = random.nextHex(ID_LENGTH);
         secondId = NO_ID;
@@ -71,7 +71,7 @@ final class ReplicationHistory {
         continueAs(random.nextHex(ID_LENGTH));
     }
 
-    /** Our master's history goes on under another id; the old one stays valid up to here. */
+    /** Switches to a new replication id. The old one becomes the second id and stays valid up to the current offset. */
     void continueAs(String newId) {
         secondId = id;
         secondOffset = offset + 1;
@@ -87,7 +87,7 @@ final class ReplicationHistory {
         backlog = null;
     }
 
-    /** The dataset was loaded from a file of a former run as master: its replicas may go on from there. */
+    /** Restores id and offset from a file of an earlier run as master, so that its replicas can resync partially. */
     void resumeAsMaster(String formerId, long formerOffset) {
         offset = formerOffset;
         secondId = formerId;

@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** What INFO and ROLE tell of replication ({@code genRedisInfoString}, {@code roleCommand}; fact sheet section 5). */
+/** Writes the replication section of INFO and the ROLE reply ({@code genRedisInfoString}, {@code roleCommand}; fact sheet section 5). */
 final class ReplicationReport {
     private final NodeEnvironment node;
     private final ReplicationHistory history;

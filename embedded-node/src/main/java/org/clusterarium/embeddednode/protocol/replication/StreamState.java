@@ -63,7 +63,7 @@ final class StreamState implements MasterLinkState {
         count(at);
     }
 
-    /** An unfinished transaction does not count and is read again when more of it is there, so that it is applied as a whole. */
+    /** Applies a command of the stream. An incomplete transaction does not advance the offset; it is parsed again later and applied as a whole. */
     private void apply(byte[][] command, int start, int end) {
         String name = new String(command[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         if (name.equals("multi")) {
@@ -97,7 +97,7 @@ final class StreamState implements MasterLinkState {
         }
     }
 
-    /** Everything up to there is part of the dataset now: it counts, and goes on to our own replicas. */
+    /** Marks the buffer up to {@code end} as applied: advances the offset and forwards the bytes to our own replicas. */
     private void count(int end) {
         if (end > used) {
             follower.applied(Arrays.copyOfRange(pending, used, end));

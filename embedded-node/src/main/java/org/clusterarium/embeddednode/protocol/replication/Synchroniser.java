@@ -13,9 +13,9 @@ import org.clusterarium.embeddednode.data.persistence.DatasetImage;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /**
- * Master side of PSYNC and SYNC ({@code syncCommand}): the missing bytes, or the whole dataset. The image is made in memory at once and
- * sent with its length, which every replica understands; there is no child process to wait for, so
- * {@code repl-diskless-sync-delay} has nothing to delay.
+ * Master side of PSYNC and SYNC ({@code syncCommand}): sends the missing bytes or the whole dataset.
+ * The RDB is built in memory at once and sent with its length, which every replica understands.
+ * There is no child process, so {@code repl-diskless-sync-delay} has no effect.
  */
 final class Synchroniser {
     private final NodeEnvironment node;
@@ -53,7 +53,7 @@ final class Synchroniser {
         }
     }
 
-    /** The master has waited until this replica has everything, and wants to follow it from now on. */
+    /** Handles PSYNC FAILOVER: promotes this replica, which has caught up, so that its former master can replicate from it. */
     private void takeOver(CommandCall call) {
         String id = new String(call.args()[1], UTF_8);
         node.log(LogLevel.WARNING, "Failover request received for replid " + id + ".");

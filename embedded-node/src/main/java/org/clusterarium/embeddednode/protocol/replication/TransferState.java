@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.jspecify.annotations.Nullable;
 
-/** The image of the master's dataset arrives, with its length or ended by a mark ({@code readSyncBulkPayload}). */
+/** The phase of the master link that receives the RDB of a full sync, prefixed by its length or ended by an EOF mark ({@code readSyncBulkPayload}). */
 final class TransferState implements MasterLinkState {
     private static final int MARK_LENGTH = 40;
     private static final int FIRST_ALLOCATION = 64 * 1024;
@@ -28,7 +28,7 @@ final class TransferState implements MasterLinkState {
         this.lastIoMillis = follower.nowMillis();
     }
 
-    /** After SYNC: the master does not tell from which history the image is. */
+    /** The transfer after a plain SYNC, for which the master sends no replication id or offset. */
     static TransferState withoutHistory(MasterFollower follower) {
         return new TransferState(follower, null, 0);
     }

@@ -23,7 +23,7 @@ final class WaitingClients {
 
     private record Waiting(Client client, long offset, long wanted, long untilMillis) {}
 
-    /** @param timeoutMillis 0 waits for ever */
+    /** @param timeoutMillis 0 for no timeout */
     void await(Client client, long wanted, long timeoutMillis) {
         long acknowledged = acknowledged(client.lastWriteOffset);
         if (acknowledged >= wanted || client.mayNotBlock) {
@@ -39,8 +39,8 @@ final class WaitingClients {
     }
 
     /**
-     * The question is part of the stream, which must not grow while writes are paused: a replica that fails over waits for the very offset that
-     * was announced to it ({@code beforeSleep}, get_ack_from_slaves).
+     * Sends REPLCONF GETACK unless writes are paused ({@code beforeSleep}, get_ack_from_slaves).
+     * GETACK makes the stream grow, and a replica in a manual failover waits for exactly the offset that was announced to it.
      */
     private void askUnlessPaused() {
         if (mustAsk && !node.clients().writesPaused()) {
@@ -49,7 +49,7 @@ final class WaitingClients {
         }
     }
 
-    /** An acknowledgement came, or time passed. */
+    /** Unblocks the clients that have enough acknowledgements or have timed out. Called on every replica ACK and timer tick. */
     void check() {
         mustAsk = mustAsk && !waiting.isEmpty();
         askUnlessPaused();
@@ -66,7 +66,7 @@ final class WaitingClients {
         }
     }
 
-    /** The node becomes a replica: no client can wait for its replicas any more ({@code disconnectAllBlockedClients}). */
+    /** Fails all waiting clients, because this node becomes a replica ({@code disconnectAllBlockedClients}). */
     void abortAll() {
         for (Waiting one : List.copyOf(waiting.values())) {
             end(one.client(), BlockedClients.BECAME_REPLICA);

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code update_config}: the promoted replica takes the master's place in this Sentinel too; the others have done so when they heard of it. */
+/** Failover phase {@code update_config}: this Sentinel switches the master to the promoted replica. The other Sentinels did so on its hello message. */
 record AnnounceMaster(MasterSwitch masterSwitch) implements FailoverPhase {
     @Override
     public String shownName() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.embeddednode.config.Quoting;
 
-/** What the configuration file says of a Sentinel and its masters. Settings that have their default value are left out. */
+/** Builds the {@code sentinel} lines of the configuration file. Settings that have their default value are left out. */
 final class ConfigurationLines {
     private final SentinelState state;
 
@@ -58,7 +58,7 @@ final class ConfigurationLines {
         add(lines, "config-epoch", name, Long.toString(master.configEpoch));
         add(lines, "leader-epoch", name, Long.toString(master.leaderEpoch));
         for (KnownReplica replica : master.replicas.values()) {
-            // a promoted replica is the master by now, and the master before takes its place
+            // the promoted replica is already written as the master, so list the old master in its place
             boolean promoted = replica.address.isSameAs(current);
             add(lines, "known-replica", name, at(promoted ? master.address : replica.address));
         }
@@ -79,7 +79,7 @@ final class ConfigurationLines {
         }
     }
 
-    /** The last word is a text of the user's, and the line is left out when it is empty. */
+    /** Adds a line whose last word is user-supplied text, quoted if needed. Omits the line if that text is empty. */
     private static void addText(List<String> lines, String option, String... words) {
         int last = words.length - 1;
         if (!words[last].isEmpty()) {
@@ -92,7 +92,7 @@ final class ConfigurationLines {
         lines.add("sentinel " + option + " " + String.join(" ", words));
     }
 
-    /** In quotes where it would not be read back as one word. */
+    /** Quotes a text if it would not be read back as one word. */
     private static String word(String text) {
         boolean plain = text.chars().allMatch(letter -> letter > ' ' && letter < 0x7f && "\"'\\#".indexOf(letter) < 0);
         return plain && !text.isEmpty() ? text : Quoting.quoted(text);

@@ -9,10 +9,7 @@ import org.clusterarium.embeddednode.config.SentinelLine;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
 
-/**
- * Takes over what the configuration file says of a Sentinel and its masters. The order of the lines does not matter: what concerns all masters is read first, then
- * the masters, then what is said of each.
- */
+/** Applies the {@code sentinel} lines of the configuration file. Line order does not matter: it reads global options, then masters, then per-master options. */
 final class ConfigurationReading {
     private static final String MONITOR = "monitor";
     private static final int ID_LENGTH = 40;
@@ -66,7 +63,7 @@ final class ConfigurationReading {
         return line.words().isEmpty() ? "" : line.words().get(0).toLowerCase(Locale.ROOT);
     }
 
-    /** Takes over the words of a line, or throws a {@link CommandError} with the problem. */
+    /** Applies the words of a line, or throws a {@link CommandError} with the problem. */
     private interface Reader {
         void read(List<String> words);
     }
@@ -153,7 +150,7 @@ final class ConfigurationReading {
         }
     }
 
-    /** What an earlier life of this Sentinel wrote down. */
+    /** Restores state that this Sentinel saved in an earlier run: epochs, known replicas and known Sentinels. */
     private void remembered(MonitoredMaster master, String option, List<String> words) {
         switch (option) {
             case "config-epoch" -> {

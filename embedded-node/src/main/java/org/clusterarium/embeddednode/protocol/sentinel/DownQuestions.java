@@ -5,12 +5,12 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.model.deployment.NodeReply;
 
 /**
- * Asks the other Sentinels about a master that this one finds down, with {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}. The same question is the request for a
- * vote: it carries our id while we try to lead a failover, and {@code *} otherwise.
+ * Asks the other Sentinels about a master that this one considers down, with {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}.
+ * The command also requests a vote: it carries our id while we try to lead a failover, and {@code *} otherwise.
  */
 final class DownQuestions {
     private static final String NOBODY = "*";
-    /** An answer counts for so many periods of asking. */
+    /** A reply stays valid for this many ask periods. */
     private static final int VALID_PERIODS = 5;
 
     private final SentinelContext sentinel;
@@ -19,7 +19,7 @@ final class DownQuestions {
         this.sentinel = sentinel;
     }
 
-    /** @param now ask all again, because a vote is wanted */
+    /** @param now ask all Sentinels at once, without waiting for the ask period, because votes are needed */
     void ask(MonitoredMaster master, boolean now) {
         long period = sentinel.millis(Timing.ASK_PERIOD);
         for (KnownSentinel other : master.sentinels.values()) {

@@ -4,10 +4,7 @@ import java.nio.charset.StandardCharsets;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 
-/**
- * Tells what happens: each event is a line of the log, a message on the channel of its name, and, if it is a warning about an instance, a call of the
- * notification script of the master.
- */
+/** Emits Sentinel events: logs each one and publishes it on the channel of its name. Warnings about an instance also run the master's notification script. */
 final class Events {
     private final ServerEnvironment server;
     private final SentinelState state;
@@ -46,13 +43,13 @@ final class Events {
         general(LogLevel.VERBOSE, event, text(about, more));
     }
 
-    /** An event that is about a master, but has a text of its own. */
+    /** Emits a warning about a master with a custom text instead of the master's description. */
     void warningOf(MonitoredMaster about, String event, String text) {
         general(LogLevel.WARNING, event, text);
         listener.warned(about, event, text);
     }
 
-    /** An event without an instance, or one that names it itself. */
+    /** Logs and publishes an event with exactly this text. */
     void general(LogLevel level, String event, String text) {
         server.log(level, event + " " + text);
         channels.publish(event.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8));

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A failover of a master that this Sentinel leads or wants to lead. */
 final class Failover {
-    /** Why there is one. */
+    /** Why the failover was started. */
     enum Reason {
         MASTER_DOWN,
         /** An operator asked for it: no vote is needed, and the master need not be down. */
@@ -51,7 +51,7 @@ final class Failover {
         return reason == Reason.COORDINATED;
     }
 
-    /** Unix milliseconds. */
+    /** When the failover started, in Unix milliseconds. */
     long startedAt() {
         return startedAt;
     }
@@ -80,7 +80,7 @@ final class Failover {
         promoted = chosen;
     }
 
-    /** Whether the chosen replica says that it is a master: from then on clients are sent there, and there is no way back. */
+    /** Whether the chosen replica reports the master role. From then on clients are sent there, and the failover cannot be aborted. */
     boolean isPromotionSeen() {
         return promotionSeen;
     }

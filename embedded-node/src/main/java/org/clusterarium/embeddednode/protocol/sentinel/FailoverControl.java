@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import java.time.Instant;
 import org.clusterarium.embeddednode.core.LogLevel;
 
-/** Begins failovers, and lets each go on step by step as far as it can. */
+/** Starts failovers and advances them through their phases. */
 final class FailoverControl {
     private final SentinelContext sentinel;
     private final DownQuestions questions;
@@ -16,8 +16,8 @@ final class FailoverControl {
     }
 
     /**
-     * A master that is objectively down gets a failover, unless one was tried or voted for lately: its leader has twice the {@code failover-timeout} to
-     * bring it to an end before another Sentinel tries.
+     * Starts a failover if the master is objectively down and none was tried or voted for recently.
+     * A leader has twice the {@code failover-timeout} to finish before another Sentinel tries.
      */
     void startIfNeeded(MonitoredMaster master) {
         if (!master.objectivelyDown || master.failover != null) {

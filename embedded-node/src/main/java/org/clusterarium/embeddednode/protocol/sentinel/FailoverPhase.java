@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * {@link AnnounceMaster}, in this order.
  */
 interface FailoverPhase {
-    /** As {@code failover-state} of SENTINEL MASTER shows it. */
+    /** The name of this phase in the {@code failover-state} field of SENTINEL MASTER. */
     String shownName();
 
     /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
 
-/** The settings that concern all masters by name, as {@code sentinel <option> <value>} in the file and SENTINEL CONFIG give them. */
+/** Gets and sets the global settings by option name, for {@code sentinel <option> <value>} lines and SENTINEL CONFIG. */
 final class GlobalOptions {
     private static final int MAX_PORT = 65535;
 

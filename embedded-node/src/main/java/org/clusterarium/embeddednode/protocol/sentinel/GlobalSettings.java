@@ -2,22 +2,22 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 /** Settings that concern all masters of a Sentinel: {@code sentinel <option> <value>} lines and SENTINEL CONFIG. */
 final class GlobalSettings {
-    /** Told to other Sentinels in place of the local address; empty: the local address of the connection. */
+    /** The IP announced to other Sentinels; empty for the local address of the connection. */
     String announceIp = "";
-    /** Told to other Sentinels in place of {@code port}; 0: {@code port}. */
+    /** The port announced to other Sentinels; 0 for the configured {@code port}. */
     int announcePort;
     /** Whether host names are accepted where an address is expected. */
     boolean resolveHostnames;
-    /** Whether clients and other Sentinels are told host names where there are any. */
+    /** Whether to announce host names instead of IPs to clients and other Sentinels, where names are known. */
     boolean announceHostnames;
     /** Whether SENTINEL SET refuses to change paths of scripts. */
     boolean denyScriptsReconfig = true;
-    /** How this Sentinel logs in to other Sentinels; empty: user {@code default}. */
+    /** The user for authenticating to other Sentinels; empty for {@code default}. */
     String sentinelUser = "";
-    /** How this Sentinel logs in to other Sentinels; empty: its own {@code requirepass}. */
+    /** The password for authenticating to other Sentinels; empty for this Sentinel's own {@code requirepass}. */
     String sentinelPass = "";
 
-    /** The host as others are told it. */
+    /** The host to announce for an address: its name with {@code announce-hostnames}, otherwise its IP. */
     String shown(InstanceAddress address) {
         return announceHostnames ? address.host() : address.ip();
     }

@@ -7,12 +7,12 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the other Sentinels, and keeps what all know of a master the same. No Sentinel is told where the others are: each publishes its address at every
- * server it watches, and Sentinels that watch the same server read it there.
+ * Sends and receives hello messages, by which Sentinels discover each other and agree on a master's address.
+ * Each Sentinel publishes its own address on every server it monitors, and the other Sentinels read it there.
  *
- * <p>Each message names the master's address and the epoch of the failover that made it. A Sentinel that knows an older epoch takes the newer address:
- * if three Sentinels know 10.0.0.1 from epoch 4 and one has just promoted 10.0.0.2 in epoch 5, all have 10.0.0.2 after the next message, also one that
- * was cut off during the failover.
+ * <p>A message also carries the master's address and config epoch, and the higher epoch wins.
+ * Example: three Sentinels know 10.0.0.1 from epoch 4, and one promotes 10.0.0.2 in epoch 5.
+ * After the next message all use 10.0.0.2, even one that was cut off during the failover.
  */
 final class HelloExchange {
     private final SentinelContext sentinel;
@@ -54,7 +54,7 @@ final class HelloExchange {
                 : announced;
     }
 
-    /** Tells all Sentinels at once, rather than within two seconds, that something has changed. */
+    /** Sends a hello to all instances of a master now, so that other Sentinels learn of a change without the usual delay of up to two seconds. */
     void sendToAll(MonitoredMaster master) {
         send(master);
         master.replicas.values().forEach(this::send);
@@ -68,7 +68,7 @@ final class HelloExchange {
         }
     }
 
-    /** Ignores other messages, our own ones, and those about a master that is not watched here. */
+    /** Processes a hello message. Ignores malformed ones, our own, and those about a master that we do not monitor. */
     void received(String text) {
         HelloMessage hello = HelloMessage.parse(text);
         MonitoredMaster master = hello == null ? null : sentinel.state.masters.get(hello.master());

@@ -5,11 +5,10 @@ import org.clusterarium.embeddednode.data.command.CommandError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Sentinels tell each other every two seconds, through the servers they watch: who they are, and which address of the master they know, with
- * the epoch that this address is from.
+ * The message that Sentinels publish every two seconds on the servers they monitor: the sender's identity, and the master's address with its config epoch.
  *
  * @param host address of the sender
- * @param id of the sender, 40 hexadecimal letters
+ * @param id id of the sender, 40 hexadecimal characters
  * @param masterHost address of the master as the sender knows it
  */
 record HelloMessage(
@@ -21,7 +20,7 @@ record HelloMessage(
         String masterHost,
         int masterPort,
         long configEpoch) {
-    /** The channel on the servers, and the only one that a Sentinel takes messages on. */
+    /** The hello channel on the servers; also the only channel on which a Sentinel accepts PUBLISH. */
     static final String CHANNEL = "__sentinel__:hello";
 
     private static final int FIELDS = 8;
@@ -40,7 +39,7 @@ record HelloMessage(
                 Long.toString(configEpoch));
     }
 
-    /** Null for a text that is none. */
+    /** Parses a hello message; returns null if the text is malformed. */
     static @Nullable HelloMessage parse(String text) {
         String[] fields = text.split(",", -1);
         if (fields.length != FIELDS || fields[2].isEmpty()) {

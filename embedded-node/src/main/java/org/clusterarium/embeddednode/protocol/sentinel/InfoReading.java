@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.model.deployment.NodeReply;
 import org.jspecify.annotations.Nullable;
 
-/** Asks servers for INFO, and takes from it who they are, what they do, and which replicas a master has. */
+/** Polls servers with INFO and reads their run id, role and replication state, and the replicas of a master. */
 final class InfoReading {
     private static final Pattern REPLICA = Pattern.compile("slave\\d+");
     private static final long MILLIS = 1000;
@@ -67,7 +67,7 @@ final class InfoReading {
         }
     }
 
-    /** Another process answers at the same address: the server was started again. */
+    /** Records the run id. A changed id means that the server has restarted. */
     private void readRunId(WatchedServer server, @Nullable String runId) {
         if (runId == null || runId.equals(server.runId)) {
             return;

@@ -9,7 +9,7 @@ abstract class Instance {
     final String name;
 
     InstanceAddress address;
-    /** Identifies the process of a server, and a Sentinel for good; empty while not known. */
+    /** The run id of a server process, or the permanent id of a Sentinel; empty while unknown. */
     String runId = "";
 
     InstanceLink link;
@@ -33,7 +33,7 @@ abstract class Instance {
     /** {@code master}, {@code slave} or {@code sentinel}, as events and flags say it. */
     abstract String type();
 
-    /** What events say of it: type, name and address, and the master behind {@code @} unless it is one. */
+    /** The description used in events: type, name and address, followed by {@code @} and the master unless this is a master. */
     final String described(GlobalSettings settings) {
         String own = type() + " " + name + " " + settings.shown(address) + " " + address.port();
         MonitoredMaster master = master();

@@ -3,11 +3,11 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to one instance and how it answers PING. A server has two: one for commands, one for the hello channel; a Sentinel has the first
- * only, and shares it between all the masters that both watch. Times are Unix milliseconds, 0 for never.
+ * The connections to one instance and the times of its PING replies. Times are Unix milliseconds, 0 for never.
+ * A server has one connection for commands and one for the hello channel. A Sentinel has only the first, shared by all masters that both monitor.
  */
 final class InstanceLink {
-    /** The number of masters for which another Sentinel is known here. */
+    /** The reference count: for how many masters this link to another Sentinel is used. */
     int users = 1;
 
     @Nullable
@@ -17,20 +17,20 @@ final class InstanceLink {
     ServerConnection messages;
 
     long triedAt;
-    /** When the oldest PING without a good answer was sent; from the beginning on one counts as sent. */
+    /** When the oldest PING without a valid reply was sent. A new link counts as having one pending. */
     long unansweredSince;
 
     long pingSentAt;
-    /** When it last answered that it is there. */
+    /** When the instance last gave a valid reply to PING. */
     long aliveAt;
-    /** When it last answered a PING with anything. */
+    /** When the instance last gave any reply to PING, even an error. */
     long answeredAt;
 
     InstanceLink(long now) {
         startAnew(now);
     }
 
-    /** As if nothing had ever been sent. */
+    /** Resets the ping times to those of a new link. */
     void startAnew(long now) {
         unansweredSince = now;
         pingSentAt = 0;

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.jspecify.annotations.Nullable;
 
-/** Who is watched: adds and removes masters, replicas and Sentinels, and resolves their host names. */
+/** The registry of monitored instances: adds and removes masters, replicas and Sentinels, and resolves their host names. */
 final class InstanceRegister {
     private final SentinelContext sentinel;
     private final HostFacts host;
@@ -38,7 +38,7 @@ final class InstanceRegister {
                 : address;
     }
 
-    /** Looks again for the address of a name that had none. */
+    /** Retries resolving a host name that had no address. */
     void resolveAgain(Instance instance) {
         InstanceAddress address = instance.address;
         if (address.ip().equals(address.host()) && IpText.normalised(address.ip()) == null) {
@@ -64,7 +64,7 @@ final class InstanceRegister {
         sentinel.state.masters.remove(master.name);
     }
 
-    /** Null if it is known already. */
+    /** Adds a replica to a master; returns null if it is already known. */
     @Nullable
     KnownReplica addReplica(MonitoredMaster master, InstanceAddress address) {
         String name = sentinel.state.settings.shown(address) + ":" + address.port();
@@ -82,7 +82,7 @@ final class InstanceRegister {
         master.replicas.clear();
     }
 
-    /** One that is known for another master too is asked over the same connection. */
+    /** Adds a Sentinel to a master. If it is already known for another master, the link is shared. */
     KnownSentinel addSentinel(MonitoredMaster master, String id, InstanceAddress address) {
         long now = sentinel.now();
         InstanceLink link = sentinel.state.sentinels(id).stream()
@@ -112,7 +112,7 @@ final class InstanceRegister {
         List.copyOf(master.sentinels.values()).forEach(this::forgetSentinel);
     }
 
-    /** A Sentinel has moved: it is looked for at its new address for all other masters too. */
+    /** Applies the new address of a Sentinel to all other masters that it monitors. */
     void moved(KnownSentinel moved) {
         int others = 0;
         for (KnownSentinel known : sentinel.state.sentinels(moved.runId)) {
@@ -127,10 +127,7 @@ final class InstanceRegister {
         }
     }
 
-    /**
-     * Everything about a master but its configuration and the other Sentinels begins anew: another server may be the master now, or the same one
-     * with other replicas.
-     */
+    /** Resets the state of a master and forgets its replicas, but keeps its configuration and the other Sentinels. */
     void startAnew(MonitoredMaster master) {
         long now = sentinel.now();
         forgetReplicas(master);

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** What SENTINEL MASTER, REPLICAS and SENTINELS tell of an instance, field by field. Times are milliseconds since then. */
+/** Writes the fields of an instance for SENTINEL MASTER, REPLICAS and SENTINELS. Times are given as elapsed milliseconds. */
 final class InstanceReports {
     private final SentinelContext sentinel;
 

@@ -6,7 +6,7 @@ import java.util.List;
 final class KnownReplica extends WatchedServer {
     private final MonitoredMaster master;
 
-    /** The master that it names; empty while not known. */
+    /** The {@code master_host} that the replica reports; empty while unknown. */
     String masterHost = "";
 
     int masterPort;
@@ -25,7 +25,7 @@ final class KnownReplica extends WatchedServer {
     Following following = Following.AS_BEFORE;
     long toldAt;
 
-    /** How far it is in following a new master after a failover. */
+    /** The progress of reconfiguring a replica to the new master during a failover. */
     enum Following {
         AS_BEFORE(""),
         TOLD("reconf_sent"),
@@ -65,7 +65,7 @@ final class KnownReplica extends WatchedServer {
         return failover != null && failover.promoted() == this;
     }
 
-    /** Whether it says that it follows the server there. */
+    /** Whether the replica reports this address as its master. */
     boolean follows(InstanceAddress wanted) {
         return masterPort == wanted.port()
                 && (masterHost.equalsIgnoreCase(wanted.ip()) || masterHost.equalsIgnoreCase(wanted.host()));

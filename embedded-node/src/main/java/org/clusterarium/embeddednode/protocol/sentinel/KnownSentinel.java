@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 final class KnownSentinel extends Instance {
     private final MonitoredMaster master;
     long helloReceivedAt;
-    /** Its last answer about the master, which counts for five seconds. */
+    /** Whether its last reply reported the master as down. A reply is valid for five seconds. */
     boolean saysMasterDown;
 
     long answeredAt;
-    /** Where it was asked about the master and has not answered yet. */
+    /** The connection with a pending IS-MASTER-DOWN-BY-ADDR request; null if none is pending. */
     @Nullable
     ServerConnection askedOn;
 

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the votes for the leader of a failover. A candidate wins with more than half of all Sentinels that are known, also of those that are down, and with at
+ * Counts the votes for the leader of a failover. A candidate wins with more than half of all Sentinels that are known, including those that are down, and with at
  * least as many votes as the quorum.
  *
- * <p>Example: five Sentinels, two of them dead for good. Three votes are needed, and three can vote: one more lost Sentinel, and no failover is possible
- * until the dead ones are forgotten (SENTINEL RESET). With a quorum of 4, no failover is possible even now.
+ * <p>Example: five Sentinels, two of them permanently down. Three votes are needed, and three can vote: one more lost Sentinel, and no failover is possible until
+ * the dead ones are forgotten (SENTINEL RESET). With a quorum of 4, no failover is possible even now.
  */
 final class LeaderElection {
     private final SentinelContext sentinel;

@@ -3,14 +3,14 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import org.clusterarium.embeddednode.core.LogLevel;
 
 /**
- * Gives this Sentinel's vote for who may lead the failover of a master: to the first that asks in an epoch, and to no other in that epoch. Since a leader
- * needs more than half of all votes, there is at most one in each epoch.
+ * Casts this Sentinel's vote for the leader of a failover: one vote per epoch, for the first candidate that asks. Since a leader needs more than half of all votes,
+ * there is at most one in each epoch.
  *
- * <p>Example: Sentinels B and C find the master down at the same moment, and both ask A for its vote in epoch 7. B's question arrives first and gets the
- * vote; C is told that A voted for B. B has two of three votes, its own and A's, and leads; C gives up and tries again later, in epoch 8.
+ * <p>Example: Sentinels B and C find the master down at the same moment, and both ask A for its vote in epoch 7. B's request arrives first and gets the vote; C is
+ * told that A voted for B. B has two of three votes, its own and A's, and leads; C gives up and tries again later, in epoch 8.
  */
 final class LeaderVoter {
-    /** Sentinels that wait for another one's failover wait up to so much longer, each a different time, so that they don't all try again at once. */
+    /** The maximum random delay added before the next failover attempt, so that Sentinels do not all retry at once. */
     static final int SPREAD_MILLIS = 1000;
 
     private final SentinelContext sentinel;

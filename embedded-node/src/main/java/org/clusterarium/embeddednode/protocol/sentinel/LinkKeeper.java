@@ -5,7 +5,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to every instance, logs in and says who is calling; closes connections that have gone quiet, since a new one may get through. */
+/** Keeps connections to every instance: connects, authenticates and sets the client name. Closes silent connections, since a new one may get through. */
 final class LinkKeeper {
     private static final int SHOWN_ID = 8;
 
@@ -21,7 +21,7 @@ final class LinkKeeper {
         this.pings = pings;
     }
 
-    /** Opens what is missing, at most once a second. */
+    /** Opens the missing connections to an instance, at most once a second. */
     void connect(Instance instance) {
         InstanceLink link = instance.link;
         boolean needsMessages = instance instanceof WatchedServer && link.messages == null;
@@ -81,7 +81,7 @@ final class LinkKeeper {
         return words.toArray(String[]::new);
     }
 
-    /** Closes connections that are old enough to have worked, and bring nothing any more. */
+    /** Closes connections that have gone silent, unless they were opened only recently. */
     void closeQuiet(Instance instance) {
         InstanceLink link = instance.link;
         long now = sentinel.now();

@@ -9,7 +9,7 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.embeddednode.data.command.CommandError;
 
-/** The settings of a master by name, as {@code sentinel <option> <master> …} in the file and SENTINEL SET give them. */
+/** Sets the settings of a master by option name, for {@code sentinel <option> <master> …} lines and SENTINEL SET. */
 final class MasterOptions {
     private static final String RENAME = "rename-command";
 

@@ -14,11 +14,11 @@ final class MasterSettings {
     long failoverTimeoutMillis;
     /** So many replicas at a time are told to follow a new master. */
     int parallelSyncs = 1;
-    /** How long a master that restarted may load its data before it counts as down; 0: as long as it likes. */
+    /** How long a restarted master may load its data before it counts as down; 0 for no limit. */
     long rebootDownAfterMillis;
-    /** Path of the script that is told every warning; empty: none. */
+    /** Path of the script that is run for every warning event; empty for none. */
     String notificationScript = "";
-    /** Path of the script that is told every change of the master's address; empty: none. */
+    /** Path of the script that is run when the master's address changes; empty for none. */
     String clientReconfigScript = "";
 
     String authUser = "";

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives a master another address: clients that ask are sent there, the other servers are replicas from now on, the former master too. */
+/** Switches a master to a new address after a failover. Clients are sent there, and all other servers, including the old master, count as its replicas. */
 final class MasterSwitch {
     private final SentinelContext sentinel;
     private final InstanceRegister register;
@@ -15,7 +15,7 @@ final class MasterSwitch {
         this.scripts = scripts;
     }
 
-    /** @param scriptsTold whether the failover was led from here, which has told the scripts when the replica was promoted */
+    /** @param scriptsTold true if this Sentinel led the failover, and so already ran the reconfiguration script at the promotion */
     void toAddress(MonitoredMaster master, InstanceAddress next, boolean scriptsTold) {
         InstanceAddress former = master.address;
         GlobalSettings settings = sentinel.state.settings;

@@ -22,14 +22,14 @@ final class MonitoredMaster extends WatchedServer {
     String leader = "";
 
     long leaderEpoch;
-    /** Null while none is in progress here. */
+    /** The failover that this Sentinel is running; null if there is none. */
     @Nullable
     Failover failover;
     /** When a failover was last begun here, or another Sentinel got our vote to begin one. */
     long lastAttemptAt;
 
     boolean delayLogged;
-    /** It answered with another run id, and may be loading: since when. 0 when it is not. */
+    /** When a new run id revealed a restart of the master, which may still be loading; 0 once it answers PONG. */
     long rebootedAt;
 
     MonitoredMaster(String name, InstanceAddress address, InstanceLink link, MasterSettings settings, long now) {
@@ -47,7 +47,7 @@ final class MonitoredMaster extends WatchedServer {
         return "master";
     }
 
-    /** Where clients find the master: as soon as a replica is promoted, that one. */
+    /** The address given to clients: that of the promoted replica as soon as it reports the master role. */
     InstanceAddress currentAddress() {
         Failover running = failover;
         KnownReplica promoted = running == null || !running.isPromotionSeen() ? null : running.promoted();

@@ -1,11 +1,11 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
 /**
- * ODOWN: enough Sentinels find a master down that it is not just one's own network. Enough is the {@code quorum} of {@code sentinel monitor}. It says only
- * that a failover may be tried; to lead one, a Sentinel needs the votes of the majority of all Sentinels besides ({@link LeaderElection}).
+ * Detects ODOWN: at least {@code quorum} Sentinels consider a master down. This only allows a failover attempt.
+ * To lead one, a Sentinel also needs the votes of a majority of all Sentinels ({@link LeaderElection}).
  *
- * <p>Example: of five Sentinels with quorum 2, two are cut off together with the master's replicas. Both find the master down, which makes ODOWN, and one asks
- * for votes; but two of five are no majority, and nothing happens to a master that the other three and all clients still reach.
+ * <p>Example: of five Sentinels with quorum 2, two are cut off together with the master's replicas. They reach ODOWN, and one asks for votes.
+ * Two of five are no majority, so the master, which the other three and all clients still reach, is not replaced.
  */
 final class ObjectiveDown {
     private final SentinelContext sentinel;

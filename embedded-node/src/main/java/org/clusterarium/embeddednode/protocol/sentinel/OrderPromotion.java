@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code send_slaveof_noone}: the chosen replica is told to be a master, or the master to hand over to it, as soon as they can be reached. */
+/** Failover phase {@code send_slaveof_noone}: promotes the chosen replica, or asks the master to hand over to it, as soon as that server is reachable. */
 record OrderPromotion(SentinelContext sentinel, ServerOrders orders, FailoverPhase next) implements FailoverPhase {
     @Override
     public String shownName() {

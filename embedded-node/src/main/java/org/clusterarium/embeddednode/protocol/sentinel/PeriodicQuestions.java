@@ -1,12 +1,12 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
 /**
- * What every instance is asked and told again and again: INFO every ten seconds, or every second while its answer is waited for; PING every second;
- * the hello message every two seconds.
+ * Sends the periodic commands to every instance: PING every second, hello every two seconds, and INFO every ten seconds.
+ * A replica gets INFO every second while its master is down or failing over, or while its master link is down.
  */
 final class PeriodicQuestions {
     private static final int MAX_PENDING = 100;
-    /** Between two questions to the replicas of a master that may have to be replaced. */
+    /** The INFO period for the replicas of a master that may have to be replaced. */
     static final long HURRIED_INFO_MILLIS = 1000;
 
     private final SentinelContext sentinel;

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.clusterarium.model.deployment.NodeReply;
 
-/** Asks instances whether they are there. */
+/** Sends PING to instances and records their replies. */
 final class Pings {
     private final SentinelContext sentinel;
 
@@ -27,7 +27,7 @@ final class Pings {
         connection.send(reply -> answered(instance, reply), name);
     }
 
-    /** A server that loads its data, or has lost its master, is there too. Any other error does not count as a sign of life. */
+    /** Records a PING reply. PONG, LOADING and MASTERDOWN count as valid; any other error does not. */
     private void answered(Instance instance, NodeReply reply) {
         InstanceLink link = instance.link;
         String error = reply instanceof NodeReply.Error failure ? failure.message() : "";
@@ -44,7 +44,7 @@ final class Pings {
         }
     }
 
-    /** A Lua script that does not end keeps the server from answering: the first thing to try is to end it. */
+    /** Sends SCRIPT KILL to a server that a long-running Lua script keeps busy. */
     private static void endScript(Instance instance) {
         ServerConnection connection = instance.link.commands;
         if (connection != null) {

@@ -47,7 +47,7 @@ record ReconfigureReplicas(SentinelContext sentinel, ServerOrders orders, Failov
         return replica != promoted && replica.following != Following.DONE && !replica.subjectivelyDown;
     }
 
-    /** One that does not even begin to follow is no longer waited for; it is corrected later. */
+    /** Stops waiting for a replica that has not started to follow the new master in time. It is corrected later. */
     private void giveUpIfSlow(KnownReplica replica) {
         if (replica.following == Following.TOLD
                 && sentinel.now() - replica.toldAt > sentinel.millis(Timing.SLAVE_RECONF_TIMEOUT)) {

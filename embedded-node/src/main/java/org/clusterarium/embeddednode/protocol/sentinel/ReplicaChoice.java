@@ -8,11 +8,11 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the replica that becomes the master: of those that can be, the one with the lowest {@code replica-priority}, then with the most data, then with the
- * smallest run id, so that all Sentinels would choose the same.
+ * Chooses the replica to promote: the eligible one with the lowest {@code replica-priority}, then the highest offset, then the smallest run id. All Sentinels would
+ * choose the same.
  *
- * <p>Example: replicas with priority 100 and offsets 5000 and 7000, and one with priority 200 and offset 9000: the one with 7000 is chosen, although the last
- * has more data. Priority 0 means never.
+ * <p>Example: replicas with priority 100 and offsets 5000 and 7000, and one with priority 200 and offset 9000: the one with 7000 is chosen, although the last has
+ * more data. Priority 0 means never.
  */
 final class ReplicaChoice {
     private static final int VALID_PINGS = 5;
@@ -32,7 +32,7 @@ final class ReplicaChoice {
         this.sentinel = sentinel;
     }
 
-    /** Null when no replica can be promoted. Why each of the others is not chosen is logged. */
+    /** Returns the best replica, or null if none can be promoted. Logs the reason for each ineligible one. */
     @Nullable
     KnownReplica best(MonitoredMaster master) {
         Map<KnownReplica, String> refused = new LinkedHashMap<>();
@@ -50,10 +50,7 @@ final class ReplicaChoice {
         return best;
     }
 
-    /**
-     * Whether every replica that could be chosen has told of itself lately. Until the master is found down they are asked every ten seconds only, and how
-     * far each had come decides who loses the fewest writes.
-     */
+    /** Whether every reachable replica has a recent INFO reply. Normally INFO is polled only every ten seconds, but the choice needs current offsets. */
     boolean isInformed(MonitoredMaster master, long now) {
         return master.replicas.values().stream()
                 .filter(replica -> !replica.subjectivelyDown && replica.link.isConnected())
@@ -71,8 +68,8 @@ final class ReplicaChoice {
         long validInfo = master.subjectivelyDown
                 ? VALID_PINGS * sentinel.millis(Timing.PING_PERIOD)
                 : VALID_INFOS * sentinel.millis(Timing.INFO_PERIOD);
-        // since it last answered, not since it was found down: TILT may lie between, and would rule all replicas out
-        // for good
+        // measure from the master's last valid reply, not from SDOWN: a TILT period in between would rule out all
+        // replicas permanently
         long masterDown = master.subjectivelyDown ? now - master.link.aliveAt : 0;
         if (replica.subjectivelyDown) {
             return "it is down";

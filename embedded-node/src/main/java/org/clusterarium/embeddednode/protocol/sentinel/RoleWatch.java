@@ -4,9 +4,9 @@ import org.clusterarium.embeddednode.protocol.sentinel.KnownReplica.Following;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what servers say they are with what they should be, and corrects them outside of failovers. The usual case is a master that comes back after
- * its replica was promoted: it still believes that it is the master, takes writes that will be lost, and is made a replica after eight seconds. The time
- * is for the other Sentinels' messages: it may be this Sentinel that has not heard of a failover yet.
+ * Compares the roles that servers report with the expected ones, and corrects them outside of failovers.
+ * Typically an old master returns after a failover, accepts writes that will be lost, and is made a replica after eight seconds.
+ * The delay leaves time for hello messages, in case this Sentinel is the one that missed a failover.
  */
 final class RoleWatch {
     private static final int HELLO_ROUNDS = 4;
@@ -22,7 +22,7 @@ final class RoleWatch {
         orders = giving;
     }
 
-    /** A server told its role. */
+    /** Handles the role that a server reported in INFO. */
     void reported(WatchedServer server, boolean isMaster) {
         if (server.reportsMaster != isMaster) {
             server.reportsMaster = isMaster;
@@ -86,7 +86,7 @@ final class RoleWatch {
         return instance.subjectivelyDownSince == 0 || sentinel.now() - instance.subjectivelyDownSince > millis;
     }
 
-    /** How a replica that was told to follow the promoted one is getting on. */
+    /** Tracks the progress of a replica that is being reconfigured to follow the promoted one. */
     private void followProgress(KnownReplica replica) {
         Failover failover = replica.master().failover;
         KnownReplica promoted = failover == null ? null : failover.promoted();

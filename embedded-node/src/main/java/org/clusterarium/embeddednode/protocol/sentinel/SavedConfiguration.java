@@ -13,8 +13,8 @@ import org.clusterarium.embeddednode.core.ServerEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration file, which is also a Sentinel's memory. It is written whenever something in it has changed, before any Sentinel is told of the change:
- * a Sentinel that votes, crashes and starts again still knows that it has voted, and does not vote again in the same epoch.
+ * Saves a Sentinel's state to its configuration file after every change, before other Sentinels learn of the change.
+ * So a Sentinel that votes, crashes and restarts does not vote again in the same epoch.
  */
 final class SavedConfiguration {
     private final ServerEnvironment server;
@@ -32,12 +32,12 @@ final class SavedConfiguration {
         this.lines = lines;
     }
 
-    /** Something that the file tells is different now. */
+    /** Marks the configuration as changed, so that the next flush writes it. */
     void changed() {
         changed = true;
     }
 
-    /** Answers a command when the file is written: OK, or that it could not be. */
+    /** Requests a save and blocks the client until it is done; the client then gets OK or an error. */
     void saveFor(CommandCall call) {
         changed = true;
         waiting.add(call.client());

@@ -43,7 +43,7 @@ final class ScriptCommands {
         }
     }
 
-    /** What was chosen before is void, also when the new choice is wrong. */
+    /** SENTINEL SIMULATE-FAILURE. Clears the earlier choice first, even if the new one is invalid. */
     private void simulate(CommandCall call) {
         failure.atElection = false;
         failure.atPromotion = false;

@@ -17,7 +17,7 @@ final class Scripts {
     private static final int MAX_QUEUED = 256;
     private static final int MAX_RUNNING = 16;
     private static final int MAX_RUNS = 10;
-    /** A process that a signal ended has an exit code of that plus the signal's number. */
+    /** A process killed by a signal has this exit code plus the signal's number. */
     private static final int SIGNALS = 128;
 
     private final ServerEnvironment server;
@@ -38,7 +38,7 @@ final class Scripts {
         final List<String> command;
         private final long number;
         boolean running;
-        /** When it was started, or may be; 0: at once. */
+        /** When the script started or, if it is waiting, when it may start; 0 for at once. */
         long startAt;
 
         int runs;
@@ -69,7 +69,7 @@ final class Scripts {
         }
     }
 
-    /** Tells a change of the master's address to its {@code client-reconfig-script}. */
+    /** Queues the master's {@code client-reconfig-script} for a change of its address. */
     void addressChanged(MonitoredMaster master, boolean leader, InstanceAddress from, InstanceAddress to) {
         String script = master.settings.clientReconfigScript;
         if (!script.isEmpty()) {

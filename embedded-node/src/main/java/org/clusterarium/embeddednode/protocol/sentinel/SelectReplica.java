@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code select_slave}: the best replica is chosen, as soon as all have told how far they are, or had a second for it. */
+/** Failover phase {@code select_slave}: chooses the best replica once all have reported their offsets, or after waiting one second. */
 record SelectReplica(SentinelContext sentinel, ReplicaChoice choice, FailoverPhase next) implements FailoverPhase {
     @Override
     public String shownName() {

@@ -13,7 +13,7 @@ import org.clusterarium.embeddednode.data.command.Glob;
 import org.clusterarium.embeddednode.data.command.HelpCommand;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
-/** SENTINEL with what it tells, its part in votes, and what it makes a Sentinel do; settings are changed in {@link SettingCommands}. */
+/** The SENTINEL sub-commands for queries, votes, FAILOVER and RESET. Those that change settings are in {@link SettingCommands}. */
 final class SentinelCommands {
     private static final String NOBODY = "*";
     private static final int MAX_PORT = 65535;
@@ -89,7 +89,7 @@ final class SentinelCommands {
         call.reply().bulk(Integer.toString(current.port()));
     }
 
-    /** The question of another Sentinel whether a master is down, and, with an id, for the vote of this one. */
+    /** SENTINEL IS-MASTER-DOWN-BY-ADDR: replies whether we consider the master down, and votes if the request carries a candidate's id. */
     private void isMasterDown(CommandCall call) {
         byte[][] args = call.args();
         int port = Arguments.integer(args[3], 0, MAX_PORT);
@@ -181,7 +181,7 @@ final class SentinelCommands {
         call.reply().ok();
     }
 
-    /** Forgets the replicas and Sentinels of masters, dead ones too; those that are there are found again. */
+    /** SENTINEL RESET: forgets all replicas and Sentinels of the matching masters. The live ones are discovered again. */
     private void reset(CommandCall call) {
         Glob pattern = new Glob(call.args()[2]);
         int count = 0;

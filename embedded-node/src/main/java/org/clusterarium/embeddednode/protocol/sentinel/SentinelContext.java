@@ -5,7 +5,7 @@ import java.util.Set;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 
-/** What all duties of a Sentinel share. */
+/** The state and services shared by all components of a Sentinel. */
 final class SentinelContext {
     final ServerEnvironment server;
     final SentinelState state;
@@ -33,17 +33,17 @@ final class SentinelContext {
         return server.nowMillis();
     }
 
-    /** The present value of a time, in milliseconds. */
+    /** The current value of a timing setting, in milliseconds. */
     long millis(Timing timing) {
         return state.timings.of(timing);
     }
 
-    /** Something was learned that may let the failover of this master begin or go on: it is looked at before the step ends. */
+    /** Schedules a master for evaluation before this step ends, because new information may start or advance its failover. */
     void decideSoon(MonitoredMaster master) {
         toDecide.add(master);
     }
 
-    /** The masters of {@link #decideSoon} that are still watched; each is answered once. */
+    /** Removes and returns the masters scheduled by {@link #decideSoon} that are still monitored. */
     Set<MonitoredMaster> takeToDecide() {
         Set<MonitoredMaster> taken = new LinkedHashSet<>(toDecide);
         toDecide.clear();
@@ -51,7 +51,7 @@ final class SentinelContext {
         return taken;
     }
 
-    /** Takes over a greater epoch from another Sentinel. */
+    /** Adopts an epoch if it is greater than the current one. */
     void sawEpoch(long epoch) {
         if (epoch > state.currentEpoch) {
             state.currentEpoch = epoch;

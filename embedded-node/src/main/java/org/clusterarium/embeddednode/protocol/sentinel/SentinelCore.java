@@ -12,9 +12,9 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 
 /**
- * A Sentinel: watches masters together with others, and replaces a master that is down by one of its replicas. Ten times a second, and whenever an answer that
- * matters arrives, each master is looked at: is it down for me ({@link SubjectiveDown}), for enough of us ({@link ObjectiveDown}), who leads its failover
- * ({@link LeaderVoter}, {@link LeaderElection}), what is the next step ({@link FailoverPhase})?
+ * The Sentinel logic: monitors masters together with other Sentinels, and fails over to a replica when a master is down.
+ * It evaluates each master ten times a second and after every relevant reply, in this order:\n{@link SubjectiveDown}, {@link ObjectiveDown}, the leader
+ * ({@link LeaderVoter}, {@link LeaderElection}), the next {@link FailoverPhase}.
  */
 public final class SentinelCore {
     private static final int ID_LENGTH = 40;
@@ -83,7 +83,7 @@ public final class SentinelCore {
         return new WaitForElection(sentinel, new LeaderElection(sentinel, voter), failure, select);
     }
 
-    /** Makes the id of a new Sentinel, and tells which masters are watched. */
+    /** Generates the id of a new Sentinel, and emits {@code +monitor} for each master. */
     public void start() {
         SentinelState state = sentinel.state;
         if (state.myId.isEmpty()) {
@@ -101,7 +101,7 @@ public final class SentinelCore {
         return commands;
     }
 
-    /** Names of the masters, as ROLE tells them. */
+    /** The names of the masters, for the ROLE reply. */
     public List<String> masterNames() {
         return List.copyOf(sentinel.state.masters.keySet());
     }
@@ -111,7 +111,7 @@ public final class SentinelCore {
         return new SentinelInfo(sentinel, scripts, failure).text();
     }
 
-    /** A message that was published here: other Sentinels greet this way. */
+    /** Handles a hello message that another Sentinel published directly to this one. */
     public void greeted(byte[] message) {
         hello.received(new String(message, StandardCharsets.UTF_8));
     }
@@ -121,7 +121,7 @@ public final class SentinelCore {
         sentinel.tilt.step();
     }
 
-    /** What concerns no client: time, outbound connections, scripts and the configuration file. */
+    /** Handles the inputs that do not come from clients: ticks, outbound connections, scripts and the configuration file. */
     public void handle(Input input) {
         if (input instanceof Input.Tick) {
             tick();
@@ -155,7 +155,7 @@ public final class SentinelCore {
         }
     }
 
-    /** Draws conclusions from what the step brought, and lets out what is to be sent: first the configuration file, then messages. */
+    /** Ends a step: evaluates the scheduled masters, saves the configuration file, and only then sends the messages. */
     public void finish() {
         if (!sentinel.tilt.isOn()) {
             for (MonitoredMaster master : sentinel.takeToDecide()) {

@@ -15,10 +15,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All outbound connections. What is sent leaves at the end of a step, after the configuration file: no Sentinel hears of an epoch or a vote that a crash
- * could still undo.
- */
+/** The outbound connections of a Sentinel. Output is sent at the end of a step, after the configuration is saved, so a crash cannot undo an announced vote or epoch. */
 final class SentinelLinks {
     private final ServerEnvironment server;
     private final Map<Long, ServerConnection> open = new HashMap<>();
@@ -84,7 +81,7 @@ final class SentinelLinks {
         }
     }
 
-    /** Gives everything since the last time to the driver. */
+    /** Emits the buffered effects to the driver. */
     void flush() {
         if (!effects.isEmpty()) {
             List<Effect> now = effects;

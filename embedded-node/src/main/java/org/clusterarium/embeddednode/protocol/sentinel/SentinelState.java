@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a Sentinel knows: itself, the masters, and the epoch. */
 final class SentinelState {
-    /** No group of Sentinels gets so far by itself; a greater epoch, once accepted, would leave none for the next failover. */
+    /** The largest accepted epoch. Real Sentinels never reach it, and a larger one could leave no epoch for the next failover. */
     private static final long MAX_EPOCH = Long.MAX_VALUE / 2;
 
     final GlobalSettings settings = new GlobalSettings();
@@ -25,7 +25,7 @@ final class SentinelState {
      */
     long currentEpoch;
 
-    /** An epoch from another Sentinel; anything that can be none is the error of a bad integer. */
+    /** Parses an epoch from another Sentinel. An invalid or out-of-range value fails with the "not an integer" error. */
     static long epoch(byte[] text) {
         long epoch = Arguments.integer(text);
         if (epoch < 0 || epoch > MAX_EPOCH) {
@@ -45,7 +45,7 @@ final class SentinelState {
         return null;
     }
 
-    /** One Sentinel as it is known for each of the masters. */
+    /** The entries of the Sentinel with this id, one for each master that it shares with us. */
     List<KnownSentinel> sentinels(String id) {
         List<KnownSentinel> found = new ArrayList<>();
         for (MonitoredMaster master : masters.values()) {

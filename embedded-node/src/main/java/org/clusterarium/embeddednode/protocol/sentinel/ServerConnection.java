@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to the client port of an instance. Commands may be given at once; they leave when it is connected. */
+/** One connection to the client port of an instance. Commands are buffered until it is connected. */
 final class ServerConnection {
     final long number;
     final long openedAt;
@@ -47,7 +47,7 @@ final class ServerConnection {
         return localIp;
     }
 
-    /** Commands without an answer. */
+    /** The number of commands that await a reply. */
     int pending() {
         return waiting.size();
     }
@@ -71,7 +71,7 @@ final class ServerConnection {
         }
     }
 
-    /** @throws TroubleException if this is no server */
+    /** @throws TroubleException if the bytes are not valid RESP */
     void received(byte[] bytes, long now) throws TroubleException {
         heardAt = now;
         reader.feed(bytes);

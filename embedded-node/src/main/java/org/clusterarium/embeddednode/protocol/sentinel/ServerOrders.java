@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells servers which master to follow. */
+/** Sends the commands that change the role of a server: SLAVEOF and FAILOVER. */
 final class ServerOrders {
     private final SentinelContext sentinel;
     private final InfoReading info;
@@ -13,10 +13,10 @@ final class ServerOrders {
     }
 
     /**
-     * Makes a server a replica of that address, or a master for null. In one transaction the server also saves its new role, so that a restart does not
-     * undo it, and closes its clients, so that they look for the master again. What came of it is seen in its INFO.
+     * Makes a server a replica of that address, or a master for null. The result shows in its next INFO.
+     * The same transaction saves the new role, so that it survives a restart, and disconnects the clients, so that they look up the master again.
      *
-     * @return false if the server is not connected, and therefore was not told
+     * @return false if the server is not connected and nothing was sent
      */
     boolean follow(WatchedServer server, @Nullable InstanceAddress master) {
         ServerConnection connection = server.link.commands;
@@ -32,7 +32,7 @@ final class ServerOrders {
         return true;
     }
 
-    /** The server saves its role, and its clients look for the master again. */
+    /** Ends the transaction with CONFIG REWRITE, CLIENT KILL and EXEC, then requests INFO. */
     private void finish(WatchedServer server, ServerConnection connection) {
         MasterSettings settings = server.master().settings;
         send(connection, settings.command("CONFIG"), "REWRITE");
@@ -43,9 +43,9 @@ final class ServerOrders {
     }
 
     /**
-     * Tells a master to make a replica its successor as soon as that has everything; it gives up after {@code failover-timeout}.
+     * Sends FAILOVER TO, so that a master hands over once the replica has caught up. The master gives up after {@code failover-timeout}.
      *
-     * @return false if the master is not connected, and therefore was not told
+     * @return false if the master is not connected and nothing was sent
      */
     boolean handOver(MonitoredMaster master, InstanceAddress successor) {
         ServerConnection connection = master.link.commands;
@@ -66,7 +66,7 @@ final class ServerOrders {
         return true;
     }
 
-    /** A server that has another role now writes it into its file, and closes its clients. */
+    /** Makes a server whose role has changed rewrite its configuration and disconnect its clients. */
     void settle(WatchedServer server) {
         ServerConnection connection = server.link.commands;
         if (connection != null && connection.localIp() != null) {

@@ -80,7 +80,7 @@ final class SettingCommands {
         sentinel.configuration.saveFor(call);
     }
 
-    /** One option after the other; those before a wrong one are set, as in redis-server. */
+    /** SENTINEL SET. Applies the options in order; those before an invalid one stay set, as in redis-server. */
     private void set(CommandCall call) {
         MonitoredMaster master = SentinelCommands.master(sentinel, call);
         byte[][] args = call.args();
@@ -114,7 +114,7 @@ final class SettingCommands {
         boolean secret = name.equals("auth-pass");
         sentinel.events.warning("+set", master, option, secret ? "******" : String.join(" ", values));
         if (name.startsWith("auth-")) {
-            // the next connections log in with what is valid now
+            // reconnect, so that the new credentials are used
             sentinel.connections.closeBoth(master.link);
             master.replicas.values().forEach(replica -> sentinel.connections.closeBoth(replica.link));
         }
@@ -153,7 +153,7 @@ final class SettingCommands {
         sentinel.configuration.saveFor(call);
     }
 
-    /** Without arguments the list of times; otherwise pairs of name and milliseconds. */
+    /** SENTINEL DEBUG. Without arguments lists the timing settings; otherwise sets pairs of name and milliseconds. */
     private void debug(CommandCall call) {
         byte[][] args = call.args();
         if (args.length == 2) {

@@ -30,7 +30,7 @@ final class SubjectiveDown {
         return since != 0 && sentinel.now() - since > instance.master().settings.downAfterMillis;
     }
 
-    /** It answers, but as a replica, or it restarted and loads its data for too long: clients cannot write there either. */
+    /** Whether a master cannot take writes although it replies: it has reported the replica role, or been loading after a restart, for too long. */
     private boolean isNoMaster(MonitoredMaster master) {
         long now = sentinel.now();
         long timeout = master.settings.downAfterMillis + 2 * sentinel.millis(Timing.INFO_PERIOD);

@@ -4,8 +4,8 @@ import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
 
 /**
- * TILT: a Sentinel that was stopped for more than two seconds does not trust itself. After a pause of the process or a jump of the clock all instances seem
- * to have been silent for long; instead of starting a failover for nothing, it only watches for 30 seconds and decides nothing.
+ * TILT mode: after a process pause of more than two seconds or a clock jump, a Sentinel only monitors for 30 seconds and makes no decisions.
+ * Otherwise all instances would seem to have timed out, and it would start a needless failover.
  */
 final class Tilt {
     private final ServerEnvironment server;

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** The times that SENTINEL DEBUG lists and changes, in its order. Default values in milliseconds. */
+/** The timing settings of SENTINEL DEBUG, in its order, with their defaults in milliseconds. */
 enum Timing {
     INFO_PERIOD(10_000),
     PING_PERIOD(1000),

@@ -2,7 +2,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code wait_start}: the votes of the others are on their way. An operator's failover needs none. */
+/** Failover phase {@code wait_start}: waits until this Sentinel is elected leader. A forced failover needs no votes. */
 record WaitForElection(SentinelContext sentinel, LeaderElection election, SimulatedFailure failure, FailoverPhase next)
         implements FailoverPhase {
     @Override

@@ -3,8 +3,8 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code wait_promotion}: until the INFO of the chosen replica says that it is a master. Then the new address gets the epoch of this failover, which is greater
- * than that of any address before, and all Sentinels are told.
+ * Failover phase {@code wait_promotion}: waits until the chosen replica reports the master role in INFO.
+ * Then the new address gets the epoch of this failover, the highest so far, and is announced to all Sentinels.
  */
 record WaitForPromotion(
         SentinelContext sentinel,
@@ -41,7 +41,7 @@ record WaitForPromotion(
         return next;
     }
 
-    /** The step, or null when it has taken longer than {@code failover-timeout}: nothing has happened yet that could not be given up. */
+    /** Returns the phase, or null to abort once it has lasted longer than {@code failover-timeout}. Aborting is still safe at this point. */
     static @Nullable FailoverPhase unlessTooLate(SentinelContext sentinel, Failover failover, FailoverPhase step) {
         MonitoredMaster master = failover.master();
         if (sentinel.now() - failover.stepSince() <= master.settings.failoverTimeoutMillis) {

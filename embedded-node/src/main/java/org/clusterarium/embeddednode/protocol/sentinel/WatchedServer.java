@@ -2,14 +2,14 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server with keys, master or replica, and what its INFO said last. */
+/** A monitored master or replica, with the data of its last INFO reply. */
 abstract class WatchedServer extends Instance {
     /** When INFO was answered last. */
     long infoAt;
     /** The whole last answer; empty before the first. */
     String info = "";
 
-    /** Where INFO was asked for and is not answered yet. */
+    /** The connection with a pending INFO request; null if none is pending. */
     @Nullable
     ServerConnection infoAskedOn;
 
@@ -28,7 +28,7 @@ abstract class WatchedServer extends Instance {
         return infoAskedOn != null && infoAskedOn == link.commands;
     }
 
-    /** Another process answers there, or will: what was known of the one before is void. */
+    /** Clears the run id, INFO time and reported role, because a different process may answer at this address. */
     void forgetProcess(boolean master, long now) {
         runId = "";
         infoAt = 0;

@@ -15,10 +15,10 @@ import org.clusterarium.views.topology.ClientLine;
 import org.clusterarium.views.words.Messages;
 import org.teavm.jso.JSExport;
 
-/** What the script of a page may call. Times are microseconds since the page was opened; a language is {@code en} or {@code zh}. */
+/** The API that a page's JavaScript calls. Times are microseconds since the page was opened; a language is {@code en} or {@code zh}. */
 public final class BrowserPage {
     private static final double SECOND = 1e6;
-    /** Holds what is open. */
+    /** The open page; at most one element. */
     private static final List<Open> OPEN = new ArrayList<>();
 
     private record Open(
@@ -28,7 +28,7 @@ public final class BrowserPage {
 
     public static void main(String[] arguments) {}
 
-    /** Forms the lab of a scenario; the one before is forgotten. */
+    /** Creates the lab of a scenario and discards the previous one. */
     @JSExport
     public static void open(String scenario) {
         PageLab lab = new PageLab(scenario);
@@ -37,7 +37,7 @@ public final class BrowserPage {
         OPEN.add(new Open(lab, player, new PagePicture(lab, player), new PageLesson(lab, player), new HashMap<>()));
     }
 
-    /** The present of the lab. */
+    /** The lab's current time. */
     @JSExport
     public static double now() {
         return lab().nowMicros() - lab().startMicros();
@@ -49,7 +49,7 @@ public final class BrowserPage {
         return player().momentMicros() - lab().startMicros();
     }
 
-    /** @param speed lab time for each wall time; 0 explains the steps */
+    /** @param speed lab time per unit of wall time; 0 explains the steps */
     @JSExport
     public static void play(double wallMicros, double speed) {
         player().play((long) wallMicros, speed);
@@ -62,7 +62,7 @@ public final class BrowserPage {
         player().seek(clock(at));
     }
 
-    /** Shows the moment at a place of the timeline's bar; both in pixels. */
+    /** Seeks to position {@code x} on a timeline bar of the given width; both in pixels. */
     @JSExport
     public static void seekOnBar(double x, double width, String language) {
         player().seek(words(language).scale(width).time(x));
@@ -80,7 +80,7 @@ public final class BrowserPage {
         player().step(lines);
     }
 
-    /** Presses a button of the latest scene. In the past, another future begins there. */
+    /** Presses a button of the latest scene. If a past moment is shown, the run forks there. */
     @JSExport
     public static void press(String id) {
         OPEN.getFirst().picture().faultOf(id).ifPresent(fault -> {
@@ -89,7 +89,7 @@ public final class BrowserPage {
         });
     }
 
-    /** Lets the client send a line such as {@code SET cart 3}; false if it does not take the line. */
+    /** Lets the client send a line such as {@code SET cart 3}; false if the client does not accept the line. */
     @JSExport
     public static boolean send(String line) {
         if (!KeyClient.takes(line)) {
@@ -182,7 +182,7 @@ public final class BrowserPage {
     }
 
     /**
-     * A text whose facts are separated by line breaks.
+     * A localized message. {@code facts} holds its arguments, separated by line breaks.
      *
      * @param bundle {@code Page} for the page's own texts, or else {@code Lesson}, {@code Topology} or {@code Timeline} of the window
      */

@@ -33,7 +33,7 @@ final class PageLab {
         startMicros = lab.nowMicros();
     }
 
-    /** It is another one after {@link #turnOff}. */
+    /** The current lab; {@link #turnOff} may replace it. */
     VirtualLab deployment() {
         return lab;
     }
@@ -56,7 +56,7 @@ final class PageLab {
                 lab, micros, shards.at(lab.timeline().snapshotAt(micros).timeMicros()));
     }
 
-    /** When the last thing happens that the scenario has in store. */
+    /** The time of the scenario's last scheduled event. */
     private long plannedMicros() {
         List<Scenario.Moment> moments = lab.scenario().moments();
         return moments.isEmpty()
@@ -64,7 +64,7 @@ final class PageLab {
                 : VirtualClock.START_MICROS + moments.getLast().atMicros();
     }
 
-    /** Until when something may still follow from what has happened, or from what the scenario has in store. */
+    /** The time until which past or scheduled events may still have effects. */
     long timeoutMicros() {
         List<TraceEvent> events = lab.timeline().events(startMicros, Long.MAX_VALUE);
         long last = experiment.filter(VirtualExperiment::isRunning).isPresent()
@@ -75,7 +75,7 @@ final class PageLab {
         return last + lab.scenario().stage().recoveryMillis() * 1_000;
     }
 
-    /** Lets time go by until a moment. Experiments go on with each snapshot, so the run does not depend on the frames of the browser. */
+    /** Simulates up to the given time. Experiments advance with each snapshot, so the run does not depend on the frames of the browser. */
     void runTo(long micros) {
         while (lab.nowMicros() < micros) {
             long seenMicros = lab.latest().timeMicros();
@@ -86,7 +86,7 @@ final class PageLab {
         }
     }
 
-    /** Makes a moment the present. All that came later, or was to come, is forgotten. */
+    /** Forks the run at a moment, which becomes the present. Later events, past or scheduled, are discarded. */
     void turnOff(long micros) {
         if (micros < lab.nowMicros() || plannedMicros() > micros) {
             Scenario other = lab.scenario().fork(micros - VirtualClock.START_MICROS, List.of(), false);
@@ -99,7 +99,7 @@ final class PageLab {
         lab.runFor(1);
     }
 
-    /** Begins an experiment of a lesson now; time must go by for it to go on. */
+    /** Begins a lesson's experiment now; it advances only as simulated time does. */
     VirtualExperiment begin(String text) {
         VirtualExperiment begun = new VirtualExperiment(Experiment.read(text, 1), lab);
         experiment = Optional.of(begun);

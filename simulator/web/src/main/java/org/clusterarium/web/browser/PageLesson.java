@@ -45,7 +45,7 @@ final class PageLesson {
         begun.get(number).experiment().skip();
     }
 
-    /** What an experiment waits for, has printed and has led to. */
+    /** An experiment's state as JSON: what it waits for, its commands with their output, and its outcome. */
     String experiment(int number, Locale language) {
         VirtualExperiment one = begun.get(number).experiment();
         boolean disturbs = begun.get(number).disturbs();
@@ -110,7 +110,7 @@ final class PageLesson {
                         topology.node(new NodeId(master)).orElseThrow()));
     }
 
-    /** What the simulator says about the moves since a moment of the lab's clock. */
+    /** The simulator's verdict on the moves since a moment of the lab's clock. */
     String judge(String text, long sinceMicros, Locale language) {
         VirtualLab played = lab.deployment();
         Challenge.Verdict verdict = ChallengeJudge.judge(

@@ -33,9 +33,9 @@ final class PagePicture {
     }
 
     /**
-     * What stands still, and the buttons of the hosts, as JSON. Empty if the scene is the same as at the call before.
+     * The static layer of the scene and the hosts' buttons, as JSON. Empty if the scene has not changed since the last call.
      *
-     * @param isExact whether a millisecond matters, as when time stands
+     * @param isExact whether a millisecond matters, as when playback is paused
      */
     String still(Viewport viewport, boolean isExact) {
         long now = player.momentMicros();
@@ -107,7 +107,7 @@ final class PagePicture {
     }
 
     /**
-     * What moves in the latest scene.
+     * The animated layer of the latest scene, as SVG.
      *
      * @param reducesMotion whether lines replace the messages
      */

@@ -9,7 +9,7 @@ import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.scene.StepPace;
 import org.clusterarium.views.timeline.TimelineViewModel;
 
-/** The moment that a page shows. It waits for elections and explains steps as the window does. Times are microseconds of the lab's clock. */
+/** Controls playback, that is, which moment a page shows. It waits for elections and explains steps as the window does. Times are microseconds of the lab's clock. */
 final class PagePlayer {
     private static final long SEARCH_STEP_MICROS = 100_000;
 
@@ -33,7 +33,7 @@ final class PagePlayer {
         return momentMicros;
     }
 
-    /** The time of the messages with words; see {@link SlowMotion}. */
+    /** The time at which labelled messages are drawn; see {@link SlowMotion}. */
     long messageMicros() {
         return messageMicros;
     }
@@ -47,12 +47,12 @@ final class PagePlayer {
         return pace.resting();
     }
 
-    /** The line of the story to which the reader has gone, from 0; -1 while time goes by. */
+    /** The story line that the reader has jumped to, from 0; -1 during playback. */
     int chosenLine() {
         return chosenLine;
     }
 
-    /** @param speed lab time for each wall time, or {@link TimelineViewModel#EXPLAIN} */
+    /** @param speed lab time per unit of wall time, or {@link TimelineViewModel#EXPLAIN} */
     void play(long wallMicros, double speed) {
         chosenLine = -1;
         if (speed == TimelineViewModel.EXPLAIN) {
@@ -85,7 +85,7 @@ final class PagePlayer {
         return isSlowed() ? SlowMotion.messageTime(lab.timeline(), momentMicros) : momentMicros;
     }
 
-    /** Shows a moment; one outside the run is moved to its ends. */
+    /** Shows a moment, clamped to the start and end of the run. */
     void seek(long micros) {
         momentMicros = Math.max(lab.startMicros(), Math.min(micros, lab.nowMicros()));
         messageMicros = messageTime();
@@ -94,7 +94,7 @@ final class PagePlayer {
         chosenLine = -1;
     }
 
-    /** Makes the moment ready for something that the reader does: in the past, another future begins there. */
+    /** Prepares for an action of the reader. If a past moment is shown, the run forks there. */
     void prepareMove() {
         boolean waits = isLive && pace.resting().isPresent();
         lab.turnOff(isLive ? lab.nowMicros() : momentMicros);

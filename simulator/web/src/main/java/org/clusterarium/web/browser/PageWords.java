@@ -36,7 +36,7 @@ final class PageWords {
         narrator = new Narrator(language);
     }
 
-    /** The stories are told again only when there is news. */
+    /** The lines of the story. They are cached and rebuilt only after new events. */
     private List<Narrator.Line> lines() {
         long lastMicros = lab.timeline().snapshotAt(Long.MAX_VALUE).timeMicros();
         boolean isFresh =
@@ -50,7 +50,7 @@ final class PageWords {
     }
 
     /**
-     * The large sentence.
+     * The headline that describes the current moment.
      *
      * @param isAsking whether a question of a lesson is open
      * @param showsResult whether the page of the lesson has the latest experiment
@@ -69,7 +69,7 @@ final class PageWords {
                                 lab.resultAt(player.momentMicros()).filter(any -> showsResult));
     }
 
-    /** All that stands around the picture. The arguments are those of {@link #sentence}. */
+    /** The texts around the picture (headline, client status, story), as JSON. The arguments are those of {@link #sentence}. */
     String json(boolean isAsking, boolean showsResult) {
         MomentSentence sentence = sentence(isAsking, showsResult);
         JsonText json = new JsonText().begin('{').put("say", sentence.now()).put("why", sentence.next());
@@ -77,7 +77,7 @@ final class PageWords {
         json.put("suggestion", KeyClient.suggestion(lab.deployment()));
         writeClient(json);
         json.put("current", player.currentLine(lines())).name("story").begin('[');
-        // the present that waits for an election must not give away its result
+        // while the live view lags behind during an election, it must not reveal the result
         lines().stream()
                 .filter(line -> !player.isLive() || line.timeMicros() <= player.momentMicros())
                 .map(Narrator.Line::sentence)
@@ -104,7 +104,7 @@ final class PageWords {
         json.end(']');
     }
 
-    /** A count is forgotten with the next fault, so the snapshot before each fault has the last one. */
+    /** The highest count of lost writes before any earlier fault. Each fault resets the count, so it is read from the snapshot just before. */
     private long lostBefore(long nowMicros) {
         return lab.timeline().events(Long.MIN_VALUE, nowMicros + 1).stream()
                 .filter(TraceEvent.FaultInjected.class::isInstance)

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * Compiles the simulator for browsers and writes the pages without their scenario. Compiles only if a class has changed that is in the pages.
  *
- * <p>Arguments: folder of this module, whether to compile if something changed, and the public address of the pages, if they have one. Without compiling, old
- * pages are deleted, so that the program never saves a page that simulates something else than itself.
+ * <p>Arguments: folder of this module, whether to compile if something changed, and the public address of the pages, if they have one. Without compiling, old pages
+ * are deleted, so that the program never saves a page that simulates differently from the program.
  */
 public final class PageBuild {
     private static final String RESULT = "classes/clusterarium-page";

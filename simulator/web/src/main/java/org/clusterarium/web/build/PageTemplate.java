@@ -51,7 +51,7 @@ final class PageTemplate {
                 .replace("/*CODE*/", packed(Files.readAllBytes(code)));
     }
 
-    /** Without an address, the product is named but has no link, and chats get no picture. */
+    /** Inserts the public address into the HTML. Without an address, the product name has no link and chats get no preview picture. */
     String linked(String html) {
         return address.isEmpty()
                 ? html.replaceAll("(?m)^.*id=\"(preview|lessons)\".*\n", "").replace(" href=\"/*ADDRESS*/\"", "")
@@ -62,7 +62,7 @@ final class PageTemplate {
         return Files.readString(sources.resolve(name));
     }
 
-    /** Browsers unpack it in a few milliseconds. */
+    /** Compresses with gzip and encodes as Base64. Browsers unpack it in a few milliseconds. */
     private static String packed(byte[] content) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(packed) {

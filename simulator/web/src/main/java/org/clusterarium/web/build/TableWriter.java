@@ -31,7 +31,7 @@ final class TableWriter {
     private TableWriter() {}
 
     /**
-     * The source.
+     * Generates the Java source.
      *
      * @param roots sealed types whose records are read and written as text
      * @param bundles names of resource bundles
@@ -158,7 +158,7 @@ final class TableWriter {
         return quoted.append('"').toString();
     }
 
-    /** A method for each statement: one for all would be too long for a class file. */
+    /** Assembles the class with one method per statement: a single method would be too long for a class file. */
     private String whole() {
         StringBuilder source = new StringBuilder(
                 "package org.clusterarium.web.jdk;\npublic final class " + NAME + " implements Tables.Source {\n");

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A future for a single thread. Listeners are told in the JDK's order, the last one first, because the trace of a run depends on it. */
+/** A future for a single thread. Listeners are called in the JDK's order, the last one first, because the trace of a run depends on it. */
 @SuppressWarnings({"unchecked", "NullAway"}) // a value is absent exactly where there is a failure
 public class CompletableFuture<T> implements CompletionStage<T> {
     private boolean isDone;
@@ -85,7 +85,7 @@ public class CompletableFuture<T> implements CompletionStage<T> {
         return failure instanceof CompletionException ? failure : new CompletionException(failure);
     }
 
-    /** A future that ends with what is done when this one ends; what is thrown there is its failure. */
+    /** Creates a dependent future, which {@code ending} completes when this one completes. An exception from {@code ending} fails it. */
     private <U> CompletableFuture<U> next(Ending<T, U> ending) {
         CompletableFuture<U> next = new CompletableFuture<>();
         listen((result, cause) -> {
@@ -152,7 +152,7 @@ public class CompletableFuture<T> implements CompletionStage<T> {
         return this;
     }
 
-    /** @throws IllegalStateException instead of waiting, which a single thread would do for ever */
+    /** @throws IllegalStateException if the future is not done: with a single thread, waiting would block forever */
     public T join() {
         if (!isDone) {
             throw new IllegalStateException("A single thread cannot wait for itself");

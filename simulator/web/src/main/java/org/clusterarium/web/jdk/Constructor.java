@@ -3,7 +3,7 @@ package org.clusterarium.web.jdk;
 import java.lang.reflect.InvocationTargetException;
 import java.util.function.Function;
 
-/** Makes a record of its components. */
+/** Stand-in for a reflective constructor: creates a record from its components. */
 public final class Constructor {
     private final Function<Object[], Object> make;
 

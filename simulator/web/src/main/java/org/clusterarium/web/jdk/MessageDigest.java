@@ -130,7 +130,7 @@ public abstract sealed class MessageDigest {
             return true;
         }
 
-        /** The first 32 bits behind the point. */
+        /** The first 32 bits of the fractional part. */
         private static int fraction(double root) {
             return (int) (long) ((root - Math.floor(root)) * (1L << Integer.SIZE));
         }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Methods of the JDK as static ones: name and arguments are those of the original, behind the object that has it. */
+/** Static stand-ins for JDK methods that TeaVM lacks or implements differently. The receiver is the first argument; the rest matches the original. */
 public final class MissingMethods {
     private static final int DECIMAL = 10;
 
@@ -59,12 +59,12 @@ public final class MissingMethods {
         return value;
     }
 
-    /** Simulated code never changes what it must not: the program's tests see to that. */
+    /** Returns the map unprotected: the tests on the JVM ensure that simulated code does not modify it. */
     public static <K, V> NavigableMap<K, V> unmodifiableNavigableMap(NavigableMap<K, V> map) {
         return map;
     }
 
-    /** As the JDK documents it. TeaVM's is another, and the hash of a trace contains it. */
+    /** The hash code as the JDK documents it. TeaVM's differs, which would change the hash of a trace. */
     public static int hashCode(BitSet bits) {
         long hash = 1234;
         long word = 0;
@@ -85,7 +85,7 @@ public final class MissingMethods {
         return value == null ? Stream.empty() : Stream.of(value);
     }
 
-    /** That of TeaVM forgets what it has seen if a later step, such as {@code flatMap}, takes the elements one by one. */
+    /** Replaces TeaVM's {@code distinct}, which forgets the elements it has seen if a later step such as {@code flatMap} pulls them one by one. */
     public static <T> Stream<T> distinct(Stream<T> stream) {
         return new LinkedHashSet<>(stream.toList()).stream();
     }

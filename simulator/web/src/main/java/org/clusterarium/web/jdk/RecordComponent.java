@@ -3,7 +3,7 @@ package org.clusterarium.web.jdk;
 import java.util.List;
 import java.util.function.Function;
 
-/** A component of a record, from the table that {@code RecordTable} writes. */
+/** Stand-in for a reflective record component, from the table that {@code TableWriter} generates. */
 public final class RecordComponent {
     private final String name;
     private final Class<?> type;
@@ -11,9 +11,7 @@ public final class RecordComponent {
     private final List<Class<?>> annotations;
     private final Method accessor;
 
-    /**
-     * @param generic the type with those of its elements
-     */
+    /** @param generic the type including its type arguments */
     public RecordComponent(
             String name, Class<?> type, Object generic, List<Class<?>> annotations, Function<Object, Object> accessor) {
         this.name = name;

@@ -1,6 +1,6 @@
 package org.clusterarium.web.jdk;
 
-/** Gives the numbers that the JDK's class gives. */
+/** Stand-in that produces the same numbers as the JDK's class. */
 public final class SplittableRandom {
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 

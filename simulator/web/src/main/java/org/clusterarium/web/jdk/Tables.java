@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/** What reflection and resource bundles know in the JDK. The build writes a {@link Source} that fills these tables. */
+/** Lookup tables that replace reflection and resource bundles in the browser. The build generates a {@link Source} that fills them. */
 public final class Tables {
     private static final Map<Class<?>, Class<?>[]> SUBCLASSES = new HashMap<>();
     private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new HashMap<>();

@@ -31,18 +31,18 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Where the empty node is, and what it shall be in the cluster. The first page asks it whether it could become a member. A lab starts the node itself. */
+/** The wizard that adds a node: where the empty node is, and which role it gets. The first page checks that it can join. A lab starts the node itself. */
 public final class AddNodeViewModel extends WizardRequest {
-    /** In the place of a host's name: the lab adds a host. */
+    /** A placeholder for a host's name, which makes the lab add a new host. */
     public static final String NEW_HOST = "+";
 
-    /** What a lab with Sentinels starts. */
+    /** The kind of node that a lab with Sentinels starts. */
     public enum Kind {
         SERVER,
         SENTINEL
     }
 
-    /** What the node shall be. */
+    /** The role of the new node. */
     public enum Role {
         MASTER,
         REPLICA_OF_POOREST,
@@ -70,7 +70,7 @@ public final class AddNodeViewModel extends WizardRequest {
     private Optional<EmptyNode> candidate = Optional.empty();
     private Optional<NodeAddress> sentinel = Optional.empty();
 
-    /** @param wantedHost the host of a lab that the person pointed at, or {@link #NEW_HOST} */
+    /** @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST} */
     public AddNodeViewModel(Optional<String> wantedHost, Locale language) {
         super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
         addresses = new AddressWords(language);
@@ -130,7 +130,7 @@ public final class AddNodeViewModel extends WizardRequest {
                         found -> candidate = Optional.of(found));
     }
 
-    /** Takes an answer, unless the person has chosen something else meanwhile. */
+    /** Applies an asynchronous result, unless the user has changed the choices meanwhile. */
     private <T> CompletionStage<Void> take(CompletionStage<T> answer, Consumer<T> taker) {
         List<Object> asked = choices();
         return answer.thenAccept(found -> {
@@ -186,7 +186,7 @@ public final class AddNodeViewModel extends WizardRequest {
         return candidate.isPresent() ? "role" : source.get() == Source.JAVA_NODE ? "host" : "address";
     }
 
-    /** What it can be: another master only where there are several. */
+    /** The possible roles. Master is offered only if the deployment has shards. */
     public List<Role> roles() {
         boolean hasShards = subject()
                 .filter(looked -> !looked.picture().topology().has(Capability.SHARDS))

@@ -41,7 +41,7 @@ final class LabHosts {
         return Stream.concat(running, Stream.of(next())).toList();
     }
 
-    /** The state of a host without any process is unknown, and so is that of the user's own servers, whose host has no name. */
+    /** Whether a host can start a node. UNKNOWN counts only for an empty lab host; the user's own servers are also UNKNOWN, but their host has no name. */
     private static boolean canStartNodes(HostStatus status) {
         boolean isEmpty = status.nodes().isEmpty()
                 && !status.host().name().equals(status.host().address());
@@ -77,7 +77,7 @@ final class LabHosts {
                 .toCompletableFuture();
     }
 
-    /** Ends the nodes that were started here, also those that are still starting. */
+    /** Stops the nodes that were started here, including those still starting, except the one at the kept place. */
     void removeAllBut(Optional<Place> kept) {
         kept.ifPresent(started::remove);
         started.values().forEach(node -> node.thenCompose(lab::removeNode));

@@ -10,7 +10,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** The servers from which the data of every shard are read. */
+/** The backup wizard: chooses whether each shard's data is read from a replica or from its master. */
 public final class BackupViewModel extends WizardRequest {
     private final BooleanProperty fromReplicas = new SimpleBooleanProperty(true);
 

@@ -20,16 +20,16 @@ import org.clusterarium.views.wizard.restore.RestoreViewModel;
 
 /** Makes the request of every wizard. {@link WizardForms} makes its pages. */
 public final class WizardCatalog {
-    /** In the place of a host's name: {@link WizardKind#ADD_NODE} begins with a new host. */
+    /** A placeholder for a host's name, which makes {@link WizardKind#ADD_NODE} begin with a new host. */
     public static final String NEW_HOST = AddNodeViewModel.NEW_HOST;
 
     private WizardCatalog() {}
 
     /**
-     * A fresh request.
+     * Creates the request of a wizard.
      *
-     * @param node that the person pointed at
-     * @param host that the person pointed at
+     * @param node the node that the user preselected
+     * @param host the host that the user preselected
      */
     public static WizardRequest request(
             WizardKind kind, Optional<NodeId> node, Optional<String> host, Locale language) {
@@ -48,7 +48,7 @@ public final class WizardCatalog {
         };
     }
 
-    /** A fresh request to make a cluster, of these servers among others. */
+    /** Creates the request of the wizard that creates a cluster, with these servers filled in. */
     public static WizardRequest creation(List<NodeAddress> servers, Locale language) {
         return new CreateViewModel(servers, language);
     }

@@ -14,7 +14,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.Obstacle;
 import org.clusterarium.views.words.Messages;
 
-/** Says of every wizard whether it can be opened now, and why not. */
+/** Decides for each wizard whether it can be opened now, and gives the reason if not. */
 public final class WizardGate {
     private final MomentViewModel moment;
     private final Messages texts;
@@ -29,7 +29,7 @@ public final class WizardGate {
         return texts.get("name." + kind);
     }
 
-    /** The name, and why it cannot be opened now: a menu item has no tooltip. */
+    /** A wizard's menu label: its name, plus the reason if it cannot be opened now, because a menu item has no tooltip. */
     public String label(WizardKind kind) {
         return obstacle(kind).map(why -> texts.get("blocked", name(kind), why)).orElseGet(() -> name(kind));
     }
@@ -45,7 +45,7 @@ public final class WizardGate {
         return texts.get("menu");
     }
 
-    /** What it is good for, or why nothing in it can be done. */
+    /** The tooltip of the wizards' menu: its purpose, or why it is disabled. */
     public String menuHelp() {
         return closed().orElseGet(() -> texts.get("menu.help"));
     }
@@ -60,7 +60,7 @@ public final class WizardGate {
         return moment.snapshot().get().topology().shape().hasAll(kind.needs());
     }
 
-    /** What prevents all of them, in every situation. Observing is enough to plan. */
+    /** The reason that blocks all wizards; empty if there is none. OBSERVE mode is enough to plan. */
     public Optional<String> closed() {
         return Obstacle.toPlan(moment).map(why -> texts.get("obstacle." + why));
     }

@@ -61,22 +61,22 @@ public enum WizardKind {
         };
     }
 
-    /** Fewest masters without which there is nothing to do. */
+    /** The minimum number of masters that the wizard needs. */
     int masters() {
         return masters;
     }
 
-    /** Without which it is of no use. */
+    /** The capabilities that the deployment must have for this wizard. */
     Set<Capability> needs() {
         return needs;
     }
 
-    /** Commands without which its plans fail, as ACL rules name them. */
+    /** The commands that the wizard's plans need, as ACL rules name them. */
     List<String> commands(Shape shape) {
         return shape.has(Capability.BUS) || commands.isEmpty() ? commands : List.of("replicaof");
     }
 
-    /** In small letters with hyphens, e.g. {@code remove-node}. */
+    /** The wizard's id, in lower case with hyphens, e.g. {@code remove-node}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -28,7 +28,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The connection dialog, over the window: a form, what a trial said about it, and the buttons. Esc closes it. */
+/** The connection dialog, over the window: a form, the result of the connection test, and the buttons. Esc closes it. */
 public final class ConnectView extends StackPane {
     private static final int MIN_MAP_ROWS = 2;
     private static final int MAX_MAP_ROWS = 6;

@@ -33,9 +33,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.words.Messages;
 
-/** The connection dialog: what is typed, what a trial said, and whether it is open. Belongs to the window's thread. */
+/** The model of the connection dialog: the form's values, the result of the connection test, and whether it is open. Use on the window's thread. */
 public final class ConnectViewModel {
-    /** One line of what a trial said. */
+    /** One line of the connection test's report. */
     public record Line(boolean good, String text) {}
 
     private final Connections connections;
@@ -90,24 +90,24 @@ public final class ConnectViewModel {
         open.set(true);
     }
 
-    /** Opens the dialog for the empty servers of which a cluster is to be made. */
+    /** Opens the dialog to connect to the empty servers of a new cluster. */
     public void openToCreate() {
         openNew();
         creating.set(true);
     }
 
-    /** Called with the name of a connection to empty servers that was opened to make a cluster of them. */
+    /** Sets the callback that receives the name of a connection that was opened to create a cluster from its empty servers. */
     public void setOnCreate(Consumer<String> action) {
         onCreate = action;
     }
 
-    /** Connects to the empty servers that the trial found, to make a cluster of them. */
+    /** Connects to the empty servers that the test found, to create a cluster from them. */
     public void create() {
         creating.set(true);
         connect();
     }
 
-    /** Connects with what is saved; opens the dialog where that does not suffice. */
+    /** Connects with the saved settings. The dialog stays open if that fails. */
     public void openSaved(ConnectionSettings settings) {
         openFilled(settings, settings.name(), this::connect);
     }
@@ -117,7 +117,7 @@ public final class ConnectViewModel {
         openFilled(settings, settings.name(), () -> edited = settings.name());
     }
 
-    /** Opens the dialog at the password of a connection whose servers do not let the user in. */
+    /** Opens the dialog with the focus in the password field, for a connection whose servers reject the login. */
     public void askForPassword(ConnectionSettings settings) {
         openFilled(settings, settings.name(), () -> {
             edited = settings.name();
@@ -158,12 +158,12 @@ public final class ConnectViewModel {
         sshPassword.set("");
     }
 
-    /** Tries what is typed and says what came of it; fills in the addresses that were found by node ids. */
+    /** Tests the entered settings and shows the report. Adds the addresses that were found by node id to the address map. */
     public void test() {
         attempt(report -> {});
     }
 
-    /** Tries, and stays connected if a server gives a usable answer. */
+    /** Tests the settings, and opens the connection if a server gives a usable reply. */
     public void connect() {
         attempt(report -> {
             boolean creates = creating.get();
@@ -223,9 +223,9 @@ public final class ConnectViewModel {
     }
 
     /**
-     * What is typed.
+     * The settings entered in the form.
      *
-     * @throws IllegalArgumentException with words for the user if something is missing or cannot be read
+     * @throws IllegalArgumentException with a message for the user, if a value is missing or cannot be parsed
      */
     public ConnectionSettings settings() {
         SeedText.Parsed parsed = SeedText.parse(seeds.get());
@@ -297,7 +297,7 @@ public final class ConnectViewModel {
                 "");
     }
 
-    /** Lines that the user left as they were keep the ids of their nodes. */
+    /** Parses the entered address map. Lines that the user did not change keep their node ids. */
     private AddressMap typedMap() {
         List<AddressMap.Entry> entries = new ArrayList<>();
         for (String line : addressMap
@@ -367,22 +367,22 @@ public final class ConnectViewModel {
         return open.getReadOnlyProperty();
     }
 
-    /** Whether a trial is under way. */
+    /** Whether a connection test is running. */
     public ReadOnlyBooleanProperty busy() {
         return busy.getReadOnlyProperty();
     }
 
-    /** Whether a cluster is to be made of the servers. */
+    /** Whether the dialog is being used to create a cluster. */
     public ReadOnlyBooleanProperty creating() {
         return creating.getReadOnlyProperty();
     }
 
-    /** Whether the last trial found empty servers of which a cluster could be made. */
+    /** Whether the last test found empty servers that could form a cluster. */
     public ReadOnlyBooleanProperty uncreated() {
         return uncreated.getReadOnlyProperty();
     }
 
-    /** What the last trial said, or what is wrong with what is typed. */
+    /** The report of the last test, or the validation error of the form. */
     public ReadOnlyObjectProperty<List<Line>> lines() {
         return lines.getReadOnlyProperty();
     }
@@ -400,7 +400,7 @@ public final class ConnectViewModel {
         return group;
     }
 
-    /** As {@link HistorySource} reads it. */
+    /** The history source, in the format of {@link HistorySource}. */
     public StringProperty history() {
         return history;
     }
@@ -451,7 +451,7 @@ public final class ConnectViewModel {
         return ssh;
     }
 
-    /** {@code user@host[:port]}. */
+    /** The SSH server, as {@code user@host[:port]}. */
     public StringProperty sshServer() {
         return sshServer;
     }
@@ -464,12 +464,12 @@ public final class ConnectViewModel {
         return sshPassword;
     }
 
-    /** Lines {@code announced = reachable}. */
+    /** The address map, as lines of {@code announced = reachable}. */
     public StringProperty addressMap() {
         return addressMap;
     }
 
-    /** Whether the form shows more than addresses and password. It does for a saved connection, and after a trial that failed. */
+    /** Whether the form shows more than addresses and password. It does for a saved connection, and after a failed test. */
     public BooleanProperty unfolded() {
         return unfolded;
     }

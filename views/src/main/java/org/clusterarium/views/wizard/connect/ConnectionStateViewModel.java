@@ -24,16 +24,16 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.TroubleWords;
 
-/** The state of the connection behind the deployment shown: what does not answer and since when, and what this user may not do. */
+/** The state of the shown deployment's connection: which nodes do not reply and since when, and which ACL permissions the user lacks. */
 public final class ConnectionStateViewModel {
     /**
-     * What there is to say.
+     * The texts of the connection page.
      *
      * @param title the state in one sentence
      * @param facts one line each
-     * @param stale nodes that give no usable answer, with reason and way out
-     * @param missing what this user lacks, by what it is for
-     * @param grant the command that would grant it; empty if nothing is missing
+     * @param stale the nodes that give no usable reply, each with its reason and remedy
+     * @param missing the permissions that the user lacks, grouped by purpose
+     * @param grant the command that would grant them; empty if nothing is missing
      */
     public record State(
             String title, List<String> facts, List<String> stale, List<String> missing, Optional<String> grant) {}
@@ -45,7 +45,7 @@ public final class ConnectionStateViewModel {
     private final ReadOnlyObjectWrapper<State> state;
     private final Subscription updates;
 
-    /** @param zone in which times of day are told */
+    /** @param zone the time zone for times of day */
     public ConnectionStateViewModel(MomentViewModel moment, Messages texts, ZoneId zone) {
         this.moment = moment;
         this.texts = texts;
@@ -55,7 +55,7 @@ public final class ConnectionStateViewModel {
         updates = Changes.follow(this::update, moment.snapshot(), moment.deployment());
     }
 
-    /** Changes only when something to say does. */
+    /** The page's texts. The property changes only when they do. */
     public ReadOnlyObjectProperty<State> state() {
         return state.getReadOnlyProperty();
     }

@@ -13,7 +13,7 @@ import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
 
-/** Asks for the name of a production deployment before it may be changed. Esc leaves it as it is. */
+/** Asks the user to type a production deployment's name before switching it to OPERATE mode. Esc cancels. */
 public final class ModeSwitchView extends StackPane {
     private final Messages texts;
     private final Label question = new Label();
@@ -45,7 +45,7 @@ public final class ModeSwitchView extends StackPane {
         subscription = viewModel.asking().subscribe(this::show);
     }
 
-    /** Where the name is typed; for a dialog that was put into the window when it was needed first. */
+    /** Focuses the name field. Needed when the dialog has only just been added to the window. */
     public void takeFocus() {
         name.requestFocus();
     }

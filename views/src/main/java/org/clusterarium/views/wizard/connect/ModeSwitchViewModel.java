@@ -34,7 +34,7 @@ public final class ModeSwitchViewModel {
         return asking.getReadOnlyProperty();
     }
 
-    /** Why it was not switched; empty if it was. */
+    /** Why the mode was not switched; "" if it was. */
     public ReadOnlyObjectProperty<String> problem() {
         return problem.getReadOnlyProperty();
     }

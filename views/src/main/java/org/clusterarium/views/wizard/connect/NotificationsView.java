@@ -9,7 +9,7 @@ import org.clusterarium.views.control.DialogForm;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 
-/** The dialog that says where notifications go, over the window. Enter saves, Esc leaves everything as it was. */
+/** The dialog for the notification channels, over the window. Enter saves, Esc discards the changes. */
 public final class NotificationsView extends StackPane {
     private final NotificationsViewModel viewModel;
     private final CheckBox desktop;
@@ -38,7 +38,7 @@ public final class NotificationsView extends StackPane {
         visibleProperty().bind(viewModel.open());
     }
 
-    /** Opens it with the ways that are in use. */
+    /** Opens the dialog with the current channels. */
     public void show() {
         viewModel.show();
         desktop.requestFocus();

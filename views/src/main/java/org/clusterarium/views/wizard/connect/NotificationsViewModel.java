@@ -15,7 +15,7 @@ import org.clusterarium.model.health.Notifications;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.words.Messages;
 
-/** The dialog that says where notifications go. Belongs to the window's thread. */
+/** The model of the dialog for the notification channels: desktop, webhook and command. Use on the window's thread. */
 public final class NotificationsViewModel {
     private final Notifications notifications;
     private final LatestRequest trial;
@@ -33,7 +33,7 @@ public final class NotificationsViewModel {
         texts = Messages.of(NotificationsViewModel.class, "Notifications", language);
     }
 
-    /** Opens the dialog with what is in use. */
+    /** Opens the dialog with the current channels. */
     public void show() {
         Notifications.Channels now = notifications.channels();
         desktop.set(now.desktop());
@@ -55,7 +55,7 @@ public final class NotificationsViewModel {
         });
     }
 
-    /** Sends a test on the ways that are typed, and says what came of it. */
+    /** Sends a test notification to the entered channels, and shows the result. */
     void test() {
         trial.cancel();
         typed().ifPresent(channels -> {
@@ -85,7 +85,7 @@ public final class NotificationsViewModel {
         return open.getReadOnlyProperty();
     }
 
-    /** What the last test said, or what is wrong with what is typed. */
+    /** The result of the last test, or the validation error of the form. */
     ReadOnlyStringProperty result() {
         return result.getReadOnlyProperty();
     }

@@ -10,7 +10,7 @@ import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.TroubleWords;
 
-/** What a trial of a connection found, in words. */
+/** Formats the report of a connection test as lines of text. */
 final class ReportWords {
     private final Messages texts;
     private final TroubleWords troubles;

@@ -22,9 +22,9 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Asks which empty servers form a new cluster, and with how many replicas. The first page asks every one of them whether it is empty. */
+/** The wizard that creates a cluster: which empty servers form it, and with how many replicas. The first page checks that each server is empty. */
 public final class CreateViewModel extends WizardRequest {
-    /** Where several places are as good for a replica, this picks one: the command line's default as well. */
+    /** The random seed that breaks ties in replica placement. It is also the command line's default. */
     private static final long SEED = 1;
 
     private final StringProperty addresses = new SimpleStringProperty("");
@@ -32,7 +32,7 @@ public final class CreateViewModel extends WizardRequest {
     private final AddressWords words;
     private List<EmptyNode> nodes = List.of();
 
-    /** @param servers that are the first to be thought of */
+    /** @param servers the addresses that are filled in at first */
     public CreateViewModel(List<NodeAddress> servers, Locale language) {
         super("create", 2, Messages.of(CreateViewModel.class, "Create", language));
         words = new AddressWords(language);
@@ -81,7 +81,7 @@ public final class CreateViewModel extends WizardRequest {
         return nodes.isEmpty() ? "addresses" : "replicas";
     }
 
-    /** {@code host:port}, one below the other or with spaces between them; the others meet the first. */
+    /** The servers as {@code host:port}, separated by line breaks or spaces. The others join the first one with MEET. */
     public StringProperty addresses() {
         return addresses;
     }

@@ -26,7 +26,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Whose place is taken by which of its replicas, and whether that may be done without votes. */
+/** The failover wizard: which master is replaced by which of its replicas, and whether a takeover without votes is allowed. */
 public final class FailoverViewModel extends WizardRequest {
     private final NodeChoice master;
     private final NodeChoice replica;
@@ -35,7 +35,7 @@ public final class FailoverViewModel extends WizardRequest {
     private final ReadOnlyBooleanWrapper masterSilent = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper voted = new ReadOnlyBooleanWrapper(true);
 
-    /** @param wanted the master that the person pointed at, or one of its replicas */
+    /** @param wanted the master that the user preselected, or one of its replicas */
     public FailoverViewModel(Optional<NodeId> wanted, Locale language) {
         super("failover", 1, Messages.of(FailoverViewModel.class, "Failover", language));
         master = new NodeChoice(wanted);
@@ -49,7 +49,7 @@ public final class FailoverViewModel extends WizardRequest {
         boolean isFirst = master.chosen().isEmpty() && master.wanted().isEmpty();
         master.offer(looked.nodes(node -> node.isMaster()
                 && !looked.picture().topology().replicasOf(node.id()).isEmpty()));
-        // who pointed at a replica means its master
+        // if the user preselected a replica, choose its master
         replica.wanted()
                 .flatMap(id -> looked.picture().topology().node(id))
                 .flatMap(node -> node.masterId())
@@ -64,7 +64,7 @@ public final class FailoverViewModel extends WizardRequest {
         }
     }
 
-    /** The replica on whose host fewer masters would be than on that of its master: so it is after a failure, when all is well again. */
+    /** The replica whose promotion would best even out the masters per host. There usually is one after a failed host has come back. */
     private static Optional<ClusterNode> spreading(ClusterPicture picture) {
         Map<String, Long> masters = picture.topology().masters().stream()
                 .filter(node -> !node.slots().isEmpty())
@@ -80,7 +80,7 @@ public final class FailoverViewModel extends WizardRequest {
                 .max(Comparator.comparingLong(gain));
     }
 
-    /** The one that lost least comes first. */
+    /** Offers the chosen master's replicas: usable ones first, then by the smallest lag. */
     private void offerReplicas(WizardSubject looked) {
         Optional<NodeId> of = master.chosen().map(NodeOption::id);
         ClusterPicture picture = looked.picture();
@@ -117,7 +117,7 @@ public final class FailoverViewModel extends WizardRequest {
         return master;
     }
 
-    /** Replicas of the master, the one nearest to its data first. */
+    /** The choice among the master's replicas, the one with the smallest lag first. */
     public NodeChoice replica() {
         return replica;
     }
@@ -127,17 +127,17 @@ public final class FailoverViewModel extends WizardRequest {
         return takeover;
     }
 
-    /** Whether other masters vote if this one is dead: those of a cluster do. */
+    /** Whether the failover of a dead master needs the votes of other masters, as it does in a cluster. */
     public ReadOnlyBooleanProperty voted() {
         return voted.getReadOnlyProperty();
     }
 
-    /** Whether the master did not answer. It need not be held for dead yet. */
+    /** Whether the master did not reply. It may not be marked as failed yet. */
     public ReadOnlyBooleanProperty masterSilent() {
         return masterSilent.getReadOnlyProperty();
     }
 
-    /** Whether the master is held for dead. */
+    /** Whether the master is considered down. */
     public ReadOnlyBooleanProperty masterDown() {
         return masterDown.getReadOnlyProperty();
     }

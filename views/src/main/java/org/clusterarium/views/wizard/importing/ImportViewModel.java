@@ -23,7 +23,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** From which databases of which server keys come into the cluster, and what becomes of those that are on both sides. */
+/** The import wizard: the source server and databases whose keys are imported into the cluster, and whether existing keys are replaced. */
 public final class ImportViewModel extends WizardRequest {
     private final StringProperty source = new SimpleStringProperty("");
     private final StringProperty user = new SimpleStringProperty("");
@@ -109,7 +109,7 @@ public final class ImportViewModel extends WizardRequest {
         return asked.isEmpty() ? "source" : "databases";
     }
 
-    /** {@code host:port}. */
+    /** The source server, as {@code host:port}. */
     public StringProperty source() {
         return source;
     }
@@ -124,7 +124,7 @@ public final class ImportViewModel extends WizardRequest {
         return password;
     }
 
-    /** Those of the server that have keys; the ticked ones come. */
+    /** The source's databases that have keys; the ticked ones are imported. */
     public Ticks<Database> databases() {
         return databases;
     }

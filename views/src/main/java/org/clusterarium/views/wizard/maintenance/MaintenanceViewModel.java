@@ -20,19 +20,19 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** What for and on which hosts a person works, one after the other, and whether the masters come back in the end. */
+/** The maintenance wizard: the purpose of the work, the hosts to work on one after the other, and whether to fail back at the end. */
 public final class MaintenanceViewModel extends WizardRequest {
     /** What the servers are stopped for. */
     public enum Purpose {
-        /** A host at a time, which is the quickest. */
+        /** Work on hosts: one whole host at a time, which is the quickest. */
         HOST,
-        /** A server at a time: no replica has to copy the data of a newer master. */
+        /** A version upgrade: one server at a time, so that no replica has to sync from a newer master. */
         VERSION,
-        /** A server at a time, so that a mistake is found before it reaches a master. */
+        /** A change of settings: one server at a time, so that a mistake is found before it reaches a master. */
         SETTINGS
     }
 
-    /** A host and what is on it. */
+    /** A selectable host, with its number of masters and replicas. */
     public record HostOption(String name, int masters, int replicas) {}
 
     private final Ticks<HostOption> hosts = new Ticks<>(HostOption::name, this::changed);
@@ -42,12 +42,12 @@ public final class MaintenanceViewModel extends WizardRequest {
     private Optional<String> wanted;
     private boolean isFilled;
 
-    /** @param wanted the host that the person pointed at */
+    /** @param wanted the host that the user preselected */
     public MaintenanceViewModel(Optional<String> wanted, Locale language) {
         super("maintenance", 1, Messages.of(MaintenanceViewModel.class, "Maintenance", language));
         this.wanted = wanted;
         watch(failBack, purpose, version);
-        // going back costs another failover of each master, for which only work on hosts has a reason
+        // failing back costs another failover of each master, which is only worth it after work on hosts
         purpose.subscribe((before, after) -> failBack.set(after == Purpose.HOST));
     }
 
@@ -92,7 +92,7 @@ public final class MaintenanceViewModel extends WizardRequest {
         return "hosts";
     }
 
-    /** In order of name, which is the order of the work. */
+    /** The hosts to work on, sorted by name, which is also the order of the work. */
     public Ticks<HostOption> hosts() {
         return hosts;
     }
@@ -101,12 +101,12 @@ public final class MaintenanceViewModel extends WizardRequest {
         return purpose;
     }
 
-    /** That the servers shall have afterwards, such as {@code 8.6}; empty for any, the same on all. */
+    /** The version that the servers must have afterwards, such as {@code 8.6}; empty accepts any version that is the same on all. */
     public StringProperty version() {
         return version;
     }
 
-    /** Whether those that are masters now shall be masters in the end. */
+    /** Whether to fail back, so that the current masters are masters again at the end. */
     public BooleanProperty failBack() {
         return failBack;
     }

@@ -71,7 +71,7 @@ public final class NewLabView extends StackPane {
                 viewModel.start();
             }
         });
-        // a box would be ticked or cleared by it
+        // otherwise Enter would toggle a focused check box
         Dialogs.onEnter(this, CheckBox.class::isInstance, viewModel::start);
         visibleProperty().bind(viewModel.isOpen());
         subscriptions.add(viewModel.isOpen().subscribe(open -> {
@@ -119,7 +119,7 @@ public final class NewLabView extends StackPane {
         return spinner;
     }
 
-    /** A spinner cuts other numbers without a word, so its range stands beside it. */
+    /** Adds a spinner with its range shown beside it, because a spinner silently clamps values outside the range. */
     private Label field(String name, Spinner<Integer> spinner) {
         Label label = form.field(name, spinner);
         spinner.getEditor().setPrefColumnCount(FIELD_COLUMNS);

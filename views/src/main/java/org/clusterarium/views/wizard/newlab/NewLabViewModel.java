@@ -13,7 +13,7 @@ import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.watch.NewLab;
 
-/** What kind of lab shall be started, and how large it shall be. Needs no toolkit. */
+/** The model of the new lab dialog: the kind of lab and its size. Needs no UI toolkit. */
 public final class NewLabViewModel {
     private final Consumer<NewLab> start;
     private final ReadOnlyBooleanWrapper open = new ReadOnlyBooleanWrapper();
@@ -32,7 +32,7 @@ public final class NewLabViewModel {
     public NewLabViewModel(Consumer<NewLab> start) {
         this.start = start;
         kind.subscribe(chosen -> {
-            // first, or a field would not take a smaller number
+            // set the minimums first, or a spinner would reject a smaller value
             fewestMasters.set(chosen == NewLab.Kind.SENTINELS ? 1 : 3);
             fewestSentinels.set(chosen == NewLab.Kind.SENTINELS ? 1 : 0);
             fill(chosen.usual());
@@ -56,7 +56,7 @@ public final class NewLabViewModel {
         open.set(false);
     }
 
-    /** Masters and replicas together. */
+    /** The total number of masters and replicas. */
     int nodes() {
         return masters.get() * (replicas.get() + 1);
     }
@@ -91,12 +91,12 @@ public final class NewLabViewModel {
         return open.getReadOnlyProperty();
     }
 
-    /** To choose another one brings the usual numbers of its kind. */
+    /** The kind of lab. Changing it resets the numbers to that kind's defaults. */
     public ObjectProperty<NewLab.Kind> kind() {
         return kind;
     }
 
-    /** Whether the lab shall live in virtual time. */
+    /** Whether the lab is a simulation, which runs in virtual time. */
     public BooleanProperty simulated() {
         return simulated;
     }

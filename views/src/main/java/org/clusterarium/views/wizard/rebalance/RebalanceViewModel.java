@@ -28,12 +28,12 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** By what masters are made alike, and how much each shall carry. */
+/** The rebalance wizard: the measure by which masters are balanced, and each master's weight. */
 public final class RebalanceViewModel extends WizardRequest {
     /**
-     * How much a master shall carry.
+     * A master and its weight.
      *
-     * @param weight as typed: 0 drains it
+     * @param weight the text as typed; 0 drains the master
      */
     public record Share(NodeOption node, StringProperty weight) {}
 
@@ -47,7 +47,7 @@ public final class RebalanceViewModel extends WizardRequest {
         this(Optional.empty(), language);
     }
 
-    /** @param wanted the measure to begin with instead of that of last time */
+    /** @param wanted the initial measure; empty to reuse the one from last time */
     public RebalanceViewModel(Optional<Measure> wanted, Locale language) {
         super("rebalance", 1, Messages.of(RebalanceViewModel.class, "Rebalance", language));
         measure = new SimpleObjectProperty<>(wanted.orElse(Measure.SLOTS));
@@ -107,7 +107,7 @@ public final class RebalanceViewModel extends WizardRequest {
         return percent == Math.rint(percent) ? Long.toString((long) percent) : Double.toString(percent);
     }
 
-    /** Digits with at most one point or comma; 0 or more. */
+    /** Parses a non-negative number with at most one decimal point or comma, ignoring "%". Empty if the text is not such a number. */
     private static OptionalDouble number(String text) {
         String typed = text.strip().replace(',', '.').replace("%", "");
         return typed.matches("[0-9]{1,9}(\\.[0-9]{1,9})?")
@@ -124,7 +124,7 @@ public final class RebalanceViewModel extends WizardRequest {
         return measure;
     }
 
-    /** Percent. */
+    /** The tolerated imbalance in percent, as typed. */
     public StringProperty threshold() {
         return threshold;
     }
@@ -134,7 +134,7 @@ public final class RebalanceViewModel extends WizardRequest {
         return useEmpty;
     }
 
-    /** One for each master. */
+    /** The weights, one for each master. */
     public ReadOnlyObjectProperty<List<Share>> shares() {
         return shares.getReadOnlyProperty();
     }

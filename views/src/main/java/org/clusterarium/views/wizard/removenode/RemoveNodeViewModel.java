@@ -26,7 +26,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Which node leaves, by what its slots are shared among the others, and what becomes of it. */
+/** The wizard that removes a node: which node, the measure by which its slots are distributed, and whether it is hard-reset or shut down. */
 public final class RemoveNodeViewModel extends WizardRequest {
 
     private final NodeChoice node;
@@ -35,7 +35,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
     private final ReadOnlyBooleanWrapper resettable = new ReadOnlyBooleanWrapper(true);
     private final BooleanProperty shutdown = new SimpleBooleanProperty();
 
-    /** @param wanted the node that the person pointed at */
+    /** @param wanted the node that the user preselected */
     public RemoveNodeViewModel(Optional<NodeId> wanted, Locale language) {
         super("remove-node", 1, Messages.of(RemoveNodeViewModel.class, "RemoveNode", language));
         node = new NodeChoice(wanted);
@@ -96,7 +96,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
         return node;
     }
 
-    /** By what the slots of a master are shared among the others. */
+    /** The measure by which a removed master's slots are distributed among the other masters. */
     public ObjectProperty<Measure> measure() {
         return measure;
     }
@@ -105,7 +105,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
         return hardReset;
     }
 
-    /** Whether nodes have ids, which a reset could change: only in clusters. */
+    /** Whether a hard reset is offered. Only cluster nodes have an id that it could change. */
     public ReadOnlyBooleanProperty resettable() {
         return resettable.getReadOnlyProperty();
     }

@@ -14,9 +14,9 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Which replica, or master without slots, follows another master. */
+/** The wizard that makes a replica, or a master without slots, replicate another master. */
 public final class ReplicateViewModel extends WizardRequest {
-    /** The master to follow. */
+    /** How the new master is selected: automatically (POOREST) or by the user (CHOSEN). */
     public enum Home {
         POOREST,
         CHOSEN
@@ -26,7 +26,7 @@ public final class ReplicateViewModel extends WizardRequest {
     private final NodeChoice master = new NodeChoice(Optional.empty());
     private final ObjectProperty<Home> home = new SimpleObjectProperty<>(Home.CHOSEN);
 
-    /** @param wanted the node that the person pointed at */
+    /** @param wanted the node that the user preselected */
     public ReplicateViewModel(Optional<NodeId> wanted, Locale language) {
         super("replicate", 1, Messages.of(ReplicateViewModel.class, "Replicate", language));
         node = new NodeChoice(wanted);

@@ -20,9 +20,9 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** So many slots, or these slots, for one master. */
+/** The reshard wizard: moves a number of slots, or specific slots, to one master. */
 public final class ReshardViewModel extends WizardRequest {
-    /** How the slots are named. */
+    /** How the slots are specified: by their count, or as a list. */
     public enum SlotChoice {
         NUMBER,
         CHOSEN
@@ -35,7 +35,7 @@ public final class ReshardViewModel extends WizardRequest {
     private final Ticks<NodeOption> sources = new Ticks<>(NodeOption::id, this::changed);
     private String blamed = "target";
 
-    /** @param wanted the master that the person pointed at as the target */
+    /** @param wanted the master that the user preselected as the target */
     public ReshardViewModel(Optional<NodeId> wanted, Locale language) {
         super("reshard", 1, Messages.of(ReshardViewModel.class, "Reshard", language));
         target = new NodeChoice(wanted);
@@ -105,17 +105,17 @@ public final class ReshardViewModel extends WizardRequest {
         return way;
     }
 
-    /** 1 … 16384. */
+    /** The number of slots to move as typed, 1 … 16384. */
     public StringProperty number() {
         return number;
     }
 
-    /** Numbers and ranges. */
+    /** The slots to move as typed: numbers and ranges. */
     public StringProperty slots() {
         return slots;
     }
 
-    /** Masters that give; all others if none is ticked. */
+    /** The source masters; if none is ticked, all other masters are sources. */
     public Ticks<NodeOption> sources() {
         return sources;
     }

@@ -16,7 +16,7 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
 import org.clusterarium.views.words.Messages;
 
-/** Which backup comes into the empty cluster. */
+/** The restore wizard: chooses the backup that is loaded into the empty cluster. */
 public final class RestoreViewModel extends WizardRequest {
     private final StringProperty folder = new SimpleStringProperty("");
     private final BooleanProperty withoutModules = new SimpleBooleanProperty();
@@ -28,7 +28,7 @@ public final class RestoreViewModel extends WizardRequest {
         watch(withoutModules);
     }
 
-    /** The files are read before the next page, which takes a while. */
+    /** Reads the backup's files before the next page is shown, which takes a while. */
     @Override
     protected CompletionStage<Void> leave() {
         String chosen = folder.get();
@@ -56,7 +56,7 @@ public final class RestoreViewModel extends WizardRequest {
         return content.isEmpty() ? "folder" : "withoutModules";
     }
 
-    /** With the files; empty for the one where this program saves its backups. */
+    /** The folder with the backup's files; empty for the folder in which this program saves its backups. */
     public StringProperty folder() {
         return folder;
     }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class DeploymentRecorder {
     private static final long MINUTE_MICROS = 60_000_000;
 
-    /** So many minutes and changes wait while the disk is full. Older ones are dropped. */
+    /** Maximum number of minutes, and of changes, that are queued while the disk is full. Older ones are dropped. */
     private static final int MAX_WAITING = 600;
 
     private final RemoteSession session;
@@ -52,9 +52,13 @@ final class DeploymentRecorder {
     private long askedMinute;
     private boolean isClosed;
 
-    /** @param ownCommands that each node has answered for this program */
+    /**
+     * The raw metrics of all nodes at one moment.
+     *
+     * @param ownCommands the number of this program's commands that each node has answered
+     */
     record Readings(long timeMicros, Map<NodeId, Map<Metric, Double>> nodes, Map<NodeId, Long> ownCommands) {
-        /** The figures of a node since earlier readings. Its commands are those of other clients. */
+        /** Returns the metrics of a node since the earlier readings. The command rate excludes this program's own commands. */
         Map<Metric, Long> figures(NodeId node, Readings before) {
             long micros = timeMicros - before.timeMicros;
             Map<Metric, Long> figures = Metric.figures(
@@ -69,8 +73,8 @@ final class DeploymentRecorder {
     private record Minute(long timeMicros, Map<NodeId, Map<Metric, Long>> nodes) {}
 
     /**
-     * @param file of the store; the lock lies beside it
-     * @param counter runs what counts the keys of slots
+     * @param file of the store; the lock is kept beside it
+     * @param counter the executor that counts the keys of slots
      */
     DeploymentRecorder(RemoteSession session, HistoryStore store, Path file, Executor counter) {
         slots = new SlotSampler(session::countSlots, counter);
@@ -79,7 +83,7 @@ final class DeploymentRecorder {
         this.file = file;
     }
 
-    /** On one thread. Never blocks. */
+    /** Receives the latest status, and queues its snapshot if the topology has changed. Call it from one thread only. Never blocks. */
     void note(DeploymentStatus now) {
         status = Optional.of(now);
         List<?> seen = outline(now.snapshot());
@@ -89,7 +93,7 @@ final class DeploymentRecorder {
         }
     }
 
-    /** What must differ for a snapshot to be worth keeping. */
+    /** Returns the parts of a snapshot whose change makes it worth storing. */
     private static List<?> outline(DeploymentSnapshot now) {
         return now.topology().nodes().stream()
                 .sorted(Comparator.comparing(ClusterNode::id))
@@ -111,7 +115,7 @@ final class DeploymentRecorder {
         }
         DeploymentStatus now = status.get();
         if (lock.isEmpty() && !takeOver(now)) {
-            // only the newest change is still news when this process takes over
+            // keep only the newest change, for when this process takes over
             while (changes.size() > 1) {
                 changes.poll();
             }
@@ -161,7 +165,7 @@ final class DeploymentRecorder {
         }
     }
 
-    /** Whether this process records from now on. It then ends or continues what the process before it has left open. */
+    /** Tries to take the recording lock. On success, ends or continues the incidents that the previous process left open, and returns true. */
     private boolean takeOver(DeploymentStatus now) throws IOException {
         Path folder = OwnerOnly.folder(file.resolveSibling("locks"));
         String id = UUID.nameUUIDFromBytes(session.name().getBytes(StandardCharsets.UTF_8))
@@ -226,7 +230,7 @@ final class DeploymentRecorder {
 
     /** Counts the keys in the slots of one cluster once an hour, for the heat map. Not thread-safe. */
     static final class SlotSampler {
-        /** A user who connects for a short look does not cause a count. */
+        /** Delay before the first count, so that a user who connects only briefly does not cause one. */
         static final long FIRST_AFTER_MICROS = 2 * Period.MINUTE;
 
         private final Supplier<SlotSample> count;
@@ -240,7 +244,7 @@ final class DeploymentRecorder {
         }
 
         /**
-         * @param count blocks
+         * @param count counts the keys; blocks
          * @param counter runs the counts of all clusters, one after the other
          */
         SlotSampler(Supplier<SlotSample> count, Executor counter) {

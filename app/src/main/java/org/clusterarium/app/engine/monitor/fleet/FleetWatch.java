@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges all deployments again and again, on one thread, whether a view shows them or not. The sessions poll the servers; this class reads their
- * timelines, and asks for a close look at the servers from time to time.
+ * Evaluates the health of all deployments continuously, on one thread, whether or not a view shows them. The sessions poll the servers; this class reads their
+ * timelines, and periodically requests a detailed survey of the servers.
  */
 public final class FleetWatch implements Fleet, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FleetWatch.class);
@@ -40,7 +40,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         thread = Thread.ofVirtual().name("fleet").start(this::run);
     }
 
-    /** Watches these deployments from now on, and no others. Recordings have no present and are left out. */
+    /** Watches these deployments from now on, and no others. Recordings are not live and are left out. */
     public synchronized void watch(Collection<? extends Deployment> all) {
         Map<Deployment, WatchedDeployment> next = new LinkedHashMap<>();
         for (Deployment one : all) {
@@ -52,7 +52,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         watched = next;
     }
 
-    /** Who is told each time a deployment was judged, on the thread of this class; must not block for long. */
+    /** Adds a listener that gets each new status of a deployment, on the thread of this class. It must not block for long. */
     public void onStatus(Consumer<DeploymentStatus> listener) {
         listeners.add(listener);
     }
@@ -85,7 +85,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         }
     }
 
-    /** One deployment that cannot be judged must not hide the others. */
+    /** Evaluates one deployment and notifies the listeners. Failures are only logged, so that they do not stop the other deployments. */
     private void look(WatchedDeployment one) {
         try {
             one.look(allowances).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
@@ -94,7 +94,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         }
     }
 
-    /** Ends the judging. The deployments stay open: they belong to others. */
+    /** Stops the evaluation. The deployments stay open, because this class does not own them. */
     @Override
     public void close() {
         isClosed = true;
@@ -107,12 +107,12 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     }
 
     /**
-     * Keeps a process small that runs for days. The serial collector of JDK 25 lets the old generation grow towards the largest heap before it collects there. With
-     * eight deployments, 360 MB were in use after a quarter of an hour, and 67 MB of them were alive.
+     * Keeps the heap of a long-running process small. The serial collector of JDK 25 lets the old generation grow towards the maximum heap size before it collects
+     * there. With eight deployments, 360 MB were in use after a quarter of an hour, and only 67 MB of them were live.
      */
     static final class HeapTrimmer {
         private static final long MIN_GROWTH_BYTES = 32 << 20;
-        /** A collection stops the window for a moment. */
+        /** Minimum time between collections, because each one freezes the window for a moment. */
         private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
         private long aliveBytes;

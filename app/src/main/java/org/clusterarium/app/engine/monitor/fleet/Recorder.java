@@ -32,7 +32,7 @@ public final class Recorder implements AutoCloseable {
     private final HistoryStore store;
     private final Consumer<String> complain;
     private final Map<String, DeploymentRecorder> recorders = new ConcurrentHashMap<>();
-    /** SQLite would keep the carrier of a virtual thread. */
+    /** A platform thread, because SQLite would pin the carrier of a virtual thread. */
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("recorder").daemon().factory());
 
@@ -42,8 +42,8 @@ public final class Recorder implements AutoCloseable {
     private boolean hasComplained;
 
     /**
-     * @param file of the history; it is made with the first use
-     * @param complain is told once, on another thread, when the history cannot be written; recording goes on when that is possible again
+     * @param file of the history; created on first use
+     * @param complain is called once, on another thread, when the history cannot be written; recording resumes when it can
      */
     public Recorder(Path file, Consumer<String> complain) {
         this.file = file;
@@ -52,7 +52,7 @@ public final class Recorder implements AutoCloseable {
         thread.scheduleWithFixedDelay(this::write, PACE_MILLIS, PACE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** What was recorded, by this process or another. */
+    /** Returns the history that this or another process has recorded. */
     public History history() {
         return store;
     }
@@ -62,7 +62,7 @@ public final class Recorder implements AutoCloseable {
         recorders.put(session.name(), new DeploymentRecorder(session, store, file, counter));
     }
 
-    /** Takes what {@link FleetWatch} has found. Never blocks. */
+    /** Receives a status from {@link FleetWatch}. Never blocks. */
     public void note(DeploymentStatus status) {
         DeploymentRecorder recorder = recorders.get(status.name());
         if (recorder != null) {
@@ -70,7 +70,7 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
-    /** Writes what is left of a deployment, and returns then. Its open incidents end here. */
+    /** Stops recording a deployment, and blocks until its remaining data is written. Its open incidents end here. */
     public void leave(String name) {
         DeploymentRecorder recorder = recorders.remove(name);
         if (recorder != null) {

@@ -28,11 +28,11 @@ import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
 import org.slf4j.LoggerFactory;
 
-/** One deployment with its judge. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may ask for the status. */
+/** The health evaluation and incident tracking of one deployment. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may read the status. */
 final class WatchedDeployment {
-    /** So often figures are judged again while nothing else has changed, in microseconds. */
+    /** Interval at which the metrics are evaluated again while nothing else has changed. */
     private static final long FIGURES_MICROS = 5_000_000;
-    /** So long a connection without any known server counts as connecting, though one of its addresses fails. */
+    /** How long a connection without any known server counts as connecting, even if one of its addresses fails. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final long openedNanos = System.nanoTime();
@@ -56,7 +56,7 @@ final class WatchedDeployment {
         lastNight = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
 
-    /** What the history had at the start; empty until it is read. */
+    /** Returns the recorded day that was read from the history at the start; empty until it is read. */
     Optional<RecordedDay> recorded() {
         return Optional.ofNullable(lastNight.getNow(null));
     }
@@ -65,12 +65,12 @@ final class WatchedDeployment {
         return deployment.name();
     }
 
-    /** Empty before anything was seen. */
+    /** Returns the latest status; empty before the first evaluation. */
     Optional<DeploymentStatus> status() {
         return status;
     }
 
-    /** Judges the newest snapshot if that is due; empty if it is not. */
+    /** Evaluates the newest snapshot if that is due, and returns the new status; otherwise empty. */
     Optional<DeploymentStatus> look(Function<String, Allowance> allowances) {
         DeploymentSnapshot now = deployment.timeline().snapshotAt(deployment.nowMicros());
         if (now == DeploymentSnapshot.EMPTY) {
@@ -114,7 +114,7 @@ final class WatchedDeployment {
         return status;
     }
 
-    /** The tracker needs every poll, also those between two looks. */
+    /** Passes the snapshots since the last evaluation to the incident tracker, which needs every poll. */
     private void trackBefore(DeploymentSnapshot now, Health health) {
         if (now.timeMicros() > tracked.timeMicros()) {
             deployment
@@ -124,7 +124,7 @@ final class WatchedDeployment {
         }
     }
 
-    /** Notes a poll that leaves the state as it is. Empty if the incidents stay the same, too. */
+    /** Tracks a poll that does not change the health state. Returns a new status only if the incidents have changed. */
     private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
         tracked = now;
         tracker.note(now, before.standing().health());
@@ -135,7 +135,10 @@ final class WatchedDeployment {
         return status;
     }
 
-    /** Reads the history at first, and after the computer has slept: a collector may have watched meanwhile. It does so on another thread. Returns whether that has ended since the last call. */
+    /**
+     * Reads the history in the background, at the start and after the computer has slept, because a collector may have recorded meanwhile. Returns whether a read
+     * has finished since the last call.
+     */
     private boolean takeRecorded(DeploymentSnapshot now) {
         if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
             reading = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
@@ -168,11 +171,11 @@ final class WatchedDeployment {
                         return RecordedDay.NONE;
                     }
                 },
-                // SQLite would keep the carrier of a virtual thread, and so hold up the polls
+                // SQLite would pin the carrier of a virtual thread, and so delay the polls
                 Thread.ofPlatform().daemon().name("history-reader")::start);
     }
 
-    /** Servers behind Sentinels are found some polls after the first, and servers that were down may answer much later. */
+    /** Whether the first survey is still pending. Servers behind Sentinels are found a few polls later, and servers that were down may answer much later. */
     private boolean isFirstSurvey(DeploymentSnapshot now) {
         if (now.nodes().isEmpty()) {
             return status.isEmpty()

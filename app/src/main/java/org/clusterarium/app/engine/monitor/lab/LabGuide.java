@@ -23,13 +23,13 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * Where the nodes of a lab are: where they say.
+ * Tells operations where the nodes of a lab are. They are reachable at the addresses that they announce.
  *
- * @param sentinelProcesses at the moment of asking; may be left out if each host has an IP address of its own
- * @param folder ends with the lab
- * @param look polls now
- * @param watching what its Sentinels say; nothing in a cluster
- * @param shown the latest snapshot. Outside a cluster only that tells members from servers that have joined nothing
+ * @param sentinelProcesses the current Sentinel processes; may be left out if each host has its own IP address
+ * @param folder a folder that is deleted with the lab
+ * @param look triggers a poll
+ * @param watching the reports of its Sentinels; empty for a cluster
+ * @param shown the latest snapshot. Outside a cluster, only it distinguishes members from servers that have not joined
  */
 record LabGuide(
         Lab lab,

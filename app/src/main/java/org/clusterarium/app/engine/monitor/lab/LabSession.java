@@ -41,11 +41,11 @@ import org.clusterarium.simulator.workload.ProbeWorkload;
 import org.clusterarium.simulator.workload.WriteCheck;
 
 /**
- * An embedded lab that is being watched: its nodes, the same gateway and poller that a remote cluster would get, and the probe workload.
- * Acknowledged writes are checked by themselves whenever the lab is whole again after a fault.
+ * A running embedded lab with its monitoring: its nodes, the same gateway and poller as for a remote cluster, and the probe workload. Acknowledged writes are
+ * verified automatically whenever the lab has recovered from a fault.
  */
 public final class LabSession implements AutoCloseable {
-    /** A lab whose masters take no writes is shown nevertheless. */
+    /** Timeout for the first write. After it, the lab is shown even if its masters accept no writes. */
     private static final int FIRST_WRITE_SECONDS = 5;
 
     private final EmbeddedLab lab;
@@ -141,10 +141,10 @@ public final class LabSession implements AutoCloseable {
     }
 
     /**
-     * Starts a lab and begins to watch it; returns when every node says {@code cluster_state:ok} and the first write was taken.
+     * Starts a lab and begins to watch it; returns when every node reports {@code cluster_state:ok} and the first write was accepted.
      *
      * @param name shown in the deployment picker
-     * @throws LabStartException with the reason and a way out; nothing is left behind then
+     * @throws LabStartException with the reason and advice; nothing is left behind then
      */
     public static LabSession start(String name, LabOptions options) throws LabStartException {
         return start(name, options, Optional.empty());
@@ -153,7 +153,7 @@ public final class LabSession implements AutoCloseable {
     /**
      * Starts a lab on which operations can run.
      *
-     * @param worker makes the work, which the session ends
+     * @param worker creates the service for operations, which the session closes
      */
     public static LabSession start(String name, LabOptions options, Optional<SessionWork.Maker> worker)
             throws LabStartException {
@@ -218,7 +218,7 @@ public final class LabSession implements AutoCloseable {
         return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
     }
 
-    /** The port of the lab. Each fault causes a poll at once. */
+    /** The {@link Lab} interface that the session exposes. Each fault triggers a poll at once. */
     private final class Faults implements Lab {
         @Override
         public CompletionStage<Void> inject(Fault fault) {
@@ -257,8 +257,8 @@ public final class LabSession implements AutoCloseable {
     }
 
     /**
-     * Whether a lab may be asked and written to less often: the window was not touched for a while, and nothing has happened in the lab. Pure: time is
-     * an argument, in microseconds of the lab's clock. Any thread.
+     * Decides whether a lab may be polled and written to less often: the user has not touched the window for a while, and nothing has happened in the lab. Times are
+     * passed in, in microseconds of the lab's clock. Thread-safe.
      */
     static final class Quiet {
         static final long AFTER_MICROS = 60_000_000;

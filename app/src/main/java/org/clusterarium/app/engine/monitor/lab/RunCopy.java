@@ -10,16 +10,16 @@ import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
 
-/** Copies what happened to a lab: its state before the first fault, and every fault since, each as long after the first one as it was. */
+/** Builds a scenario from the history of a lab: its state before the first fault, and all faults with their original timing. */
 public final class RunCopy {
     private static final long BEFORE_FIRST_MICROS = 3_000_000;
 
     private RunCopy() {}
 
     /**
-     * The scenario. Without faults it is the latest state, to which nothing happens.
+     * Returns the scenario. If there were no faults, it is just the latest state.
      *
-     * @param copy makes the scenario of a moment
+     * @param copy creates a scenario from a snapshot
      */
     public static Scenario of(Timeline timeline, Function<DeploymentSnapshot, Scenario> copy) {
         List<TraceEvent.FaultInjected> faults = timeline.events(timeline.startMicros(), Long.MAX_VALUE).stream()

@@ -34,26 +34,26 @@ import org.clusterarium.simulator.workload.WriteCheck;
 import org.slf4j.LoggerFactory;
 
 /**
- * A simulated lab whose time goes by on a thread of its own: as fast as ours, or as its user wants it. Acknowledged writes are checked by themselves whenever it is whole
- * again after a fault, as in a lab on real sockets.
+ * Runs a simulated lab on its own thread, in real time or at the speed that the user chooses. As in a lab on real sockets, acknowledged writes are verified
+ * automatically whenever it has recovered from a fault.
  */
 public final class SimulatedSession implements LabClock, AutoCloseable {
-    /** A caller waits for the answer to a command for a step or two. */
+    /** Pause between two simulation steps. A caller waits one or two steps for the reply to a command. */
     private static final long STEP_NANOS = 1_000_000;
-    /** While time stands, callers wait a little longer. */
+    /** Pause between two steps while the simulation is paused. */
     private static final long REST_NANOS = 10_000_000;
-    /** After a pause of the whole machine the simulation goes on from where it was. */
+    /** Maximum real time that one step makes up for. After the machine was suspended, the simulation continues where it was. */
     private static final long MAX_NANOS = 250_000_000;
-    /** The most nodes for which a second run is kept ready. It would take too much memory in larger clusters, so other futures begin later there. */
+    /** Maximum number of nodes for which a standby run is kept. In larger clusters it would need too much memory, so branches take longer to start there. */
     private static final int MAX_NODES_FOR_TWO_RUNS = 300;
-    /** The most nodes for which a third run is kept ready. */
+    /** Maximum number of nodes for which a second standby run is kept, which waits at the last fault. */
     private static final int MAX_NODES_FOR_THREE_RUNS = 100;
-    /** Until so long after a fault, a run that waits there is near enough. */
+    /** How long after a fault a standby run that waits at the fault is still useful. */
     private static final long NEAR_MICROS = 25_000_000;
-    /** A future that opens paused is shown while so much of its past is still simulated: about a second of work for 60 nodes. */
+    /** A branch that opens paused is already shown while this much of its past remains to be simulated: about a second of work for 60 nodes. */
     private static final long SHOWN_AHEAD_MICROS = 8_000_000;
 
-    /** So long the window needs the processor more than further runs do. */
+    /** Standby runs wait this long after a start, because the window needs the CPU for its first frames. */
     private static final long FIRST_PICTURES_NANOS = 2_000_000_000;
 
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
@@ -64,10 +64,10 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private final AtomicInteger turning = new AtomicInteger();
     private volatile long busyNanos;
     private volatile boolean closed;
-    /** While the lab is handed over, its run may still be in the past. For the own thread. */
+    /** True while the lab is being handed over, when its run may still be in the past. Used only by the simulation thread. */
     private boolean isHolding;
 
-    /** A lab and what looks at it from outside. */
+    /** A formed lab, with the services for operations and slot polling that are attached to it. */
     private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots) {}
 
     private SimulatedSession(Function<LabClock, VirtualLab> maker, SessionWork.Maker worker) {
@@ -77,7 +77,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     /**
      * Begins to form the lab. Never blocks.
      *
-     * @param worker makes the work on it, which the session ends
+     * @param worker creates the service for operations, which the session closes
      */
     public static SimulatedSession start(VirtualLab.Options options, SessionWork.Maker worker) {
         return start(clock -> VirtualLab.form(options, clock), worker, 1);
@@ -92,11 +92,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     }
 
     /**
-     * Begins another future of this simulation. Never blocks.
+     * Starts a branch of this simulation: another future from an earlier moment. Never blocks.
      *
-     * @param options with the origin in this simulation
-     * @param speed with which its time begins to go by; 0 for not at all
-     * @param progress is told how much of the common past has been simulated again, in percent; what it throws ends the attempt
+     * @param options with the branch point in this simulation as origin
+     * @param speed the initial speed; 0 for paused
+     * @param progress receives how much of the common past has been simulated again, in percent; an exception from it aborts the attempt
      */
     public SimulatedSession turnOff(
             VirtualLab.Options options, SessionWork.Maker worker, double speed, IntConsumer progress) {
@@ -117,7 +117,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     }
 
     /**
-     * Gets ready for another future from this moment on. Returns at once; costs little when it is called again and again.
+     * Prepares standby runs for a branch at this moment. Returns at once, and is cheap to call repeatedly.
      *
      * @param micros of the lab's clock
      */
@@ -136,7 +136,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         }
     }
 
-    /** Since the beginning of the simulation; empty if it is long ago. */
+    /** Returns the time of the last fault since the start of the simulation; empty if there was none recently. */
     private static OptionalLong lastFault(VirtualLab lab, long untilMicros) {
         return FailoverStory.lastFault(lab.timeline().events(untilMicros - NEAR_MICROS, untilMicros + 1)).stream()
                 .map(micros -> micros - VirtualClock.START_MICROS)
@@ -148,7 +148,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         return formed.thenApply(Formed::lab);
     }
 
-    /** All that decides what the lab did, as of now: to simulate it again gives the same. */
+    /** Returns the scenario with everything that has happened so far. Simulating it again gives the same run. */
     public CompletionStage<Scenario> scenario() {
         CompletableFuture<Scenario> told = new CompletableFuture<>();
         lab().thenAccept(lab -> betweenEvents(() -> told.complete(lab.scenario())));
@@ -213,7 +213,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         }
     }
 
-    /** Ends the work on the simulation, and then the simulation itself; what was recorded of it stays readable. */
+    /** Stops the operations and then the simulation. Its recorded timeline stays readable. */
     @Override
     public void close() {
         standby.close();
@@ -232,9 +232,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     }
 
     /**
-     * The ways to the nodes of a simulated lab, which ask for no password; other servers do not exist there.
+     * The gateways to the nodes of a simulated lab. They need no password, and no other servers exist there.
      *
-     * @param forPolling for questions that change nothing
+     * @param forPolling for read-only commands
      */
     record SimulatedGateway(ClusterGateway nodes, ClusterGateway forPolling) implements WorkGateway {
         @Override

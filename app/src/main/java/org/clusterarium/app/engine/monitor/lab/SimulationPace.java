@@ -5,23 +5,23 @@ import java.util.function.Predicate;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.virtual.VirtualLab;
 
-/** Lets the time of a simulated lab go by as its user wants it, in short steps between which others have their turn. */
+/** Advances the time of a simulated lab at the speed that the user chooses. It works in short slices, so that other tasks can run in between. */
 final class SimulationPace implements SimulationClock {
-    /** No caller waits longer than this for its turn, if a single event does not take longer. */
+    /** Maximum real time of one slice. No caller waits longer, unless a single event takes longer. */
     private static final long SLICE_NANOS = 20_000_000;
-    /** Between two looks at our clock. */
+    /** Virtual time that is simulated between two checks of the real clock. */
     private static final long CHUNK_MICROS = 5_000;
-    /** If nothing happens within ten virtual minutes, nothing will. */
+    /** A search for the next event gives up after ten virtual minutes. */
     private static final long SEARCH_MICROS = 600_000_000;
 
     private volatile Goal wish = new Goal(1, Long.MAX_VALUE, lab -> false);
     private double owedMicros;
 
     /**
-     * What is wanted.
+     * How fast to run, and when to pause.
      *
-     * @param untilMicros time stands when the lab's clock has come there
-     * @param isReached time stands when this is so, which is asked after each event
+     * @param untilMicros pauses when the lab's clock reaches this time
+     * @param isReached pauses when this is true; checked after each event
      */
     private record Goal(double speed, long untilMicros, Predicate<VirtualLab> isReached) {}
 
@@ -47,7 +47,7 @@ final class SimulationPace implements SimulationClock {
         searchFor(new Change(lab -> lab.timeline().turns()));
     }
 
-    /** Becomes true when a count is another than when it was asked for first. */
+    /** Becomes true when a counter differs from its value at the first test. */
     private static final class Change implements Predicate<VirtualLab> {
         private final java.util.function.ToLongFunction<VirtualLab> count;
         private long first = -1;
@@ -67,7 +67,7 @@ final class SimulationPace implements SimulationClock {
     }
 
     private void searchFor(Predicate<VirtualLab> what) {
-        // the end of the search counts from where the simulation will be when it begins
+        // a negative limit is relative: it counts from the simulated time at which the search begins
         wish = new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what);
     }
 
@@ -77,9 +77,9 @@ final class SimulationPace implements SimulationClock {
     }
 
     /**
-     * Lets as much time go by as is due.
+     * Advances the simulation by the time that is due.
      *
-     * @param elapsedNanos of our time since the last call
+     * @param elapsedNanos real time since the last call
      */
     void letGoBy(VirtualLab lab, long elapsedNanos) {
         Goal now = wish;
@@ -101,13 +101,13 @@ final class SimulationPace implements SimulationClock {
                 return;
             }
             if (System.nanoTime() >= sliceEnd) {
-                // what this computer cannot do is not owed for ever
+                // if this computer is too slow, drop the remaining time instead of catching up later
                 owedMicros = 0;
             }
         }
     }
 
-    /** Unless something else is wanted meanwhile. */
+    /** Pauses the simulation, unless another goal was set in the meantime. */
     private synchronized void stop(Goal reached) {
         if (wish == reached) {
             wish = NOTHING;

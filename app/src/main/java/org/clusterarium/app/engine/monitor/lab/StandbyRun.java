@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A second run of a simulation, without observers. It stays at the moment that is looked at, so that another future can turn off from there at once instead of
- * after simulating the whole past again. Any thread may call it.
+ * A second run of a simulation, without observers. It stays at the moment that is shown, so that a branch can start there at once instead of simulating the whole
+ * past again. Thread-safe.
  */
 final class StandbyRun implements AutoCloseable {
-    /** Simulated at a time: a caller that wants the run waits for one such step at most. */
+    /** Virtual time simulated per step. A caller that wants the run waits for one such step at most. */
     static final long STEP_MICROS = 100_000;
-    /** How far behind it may stay. A cluster of a hundred nodes makes up for that in some hundredths of a second. */
+    /** Maximum lag behind the requested moment. A cluster of a hundred nodes catches up with it in some hundredths of a second. */
     private static final long BEHIND_MICROS = 500_000;
 
     private static final long NOWHERE = Long.MIN_VALUE / 2;
@@ -34,20 +34,20 @@ final class StandbyRun implements AutoCloseable {
     private volatile boolean closed;
     private @Nullable VirtualRun run;
 
-    /** @param scenario all that has happened in the simulation until the moment of the call */
+    /** @param scenario supplies everything that has happened in the simulation so far */
     StandbyRun(Supplier<CompletionStage<Scenario>> scenario) {
         this.scenario = scenario;
     }
 
     /**
-     * Follows to a moment in the background. Returns at once.
+     * Moves the run to a moment in the background. Returns at once.
      *
-     * @param elapsedMicros since the beginning of the simulation, not later than its present
+     * @param elapsedMicros since the start of the simulation, not later than its current time
      */
     void stayAt(long elapsedMicros) {
         boolean isElsewhere = reachedMicros > elapsedMicros || reachedMicros < elapsedMicros - BEHIND_MICROS;
         if (isElsewhere && !closed && follows.compareAndSet(false, true)) {
-            // a simulation that has ended needs no caller
+            // if the simulation has ended, this never completes, which does no harm
             scenario.get()
                     .thenAcceptAsync(past -> follow(past, elapsedMicros), thread)
                     .whenComplete((done, failure) -> {
@@ -67,7 +67,7 @@ final class StandbyRun implements AutoCloseable {
         }
     }
 
-    /** Where there is no memory for a second run, there will be none with the next frame: other futures begin later then. */
+    /** Stops keeping a standby run after a failure. If memory is short, a retry with the next frame would fail too; branches then take longer to start. */
     private synchronized void giveUp(Throwable failure) {
         LoggerFactory.getLogger(StandbyRun.class).debug("No run is kept ready", failure);
         close();
@@ -95,15 +95,15 @@ final class StandbyRun implements AutoCloseable {
         return true;
     }
 
-    /** How old the run is; far below 0 while there is none. */
+    /** Returns the elapsed time of the run; far below 0 while there is none. */
     long reachedMicros() {
         return reachedMicros;
     }
 
     /**
-     * Gives the run away, if it can become that future.
+     * Hands over the run if it can continue as the given branch.
      *
-     * @param atMicros after the beginning of the simulation, where the future turns off
+     * @param atMicros the branch point, since the start of the simulation
      */
     synchronized Optional<VirtualRun> take(Scenario future, long atMicros) {
         VirtualRun there = run;

@@ -9,37 +9,37 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
 
 /**
- * The runs from which another future can turn off soon. A run cannot go back in time, and users mostly go back into the last failover. So one run follows
- * the moment that is shown, and another one waits at the last fault. Any thread may call it.
+ * The standby runs from which a branch of a simulation can start quickly. A run cannot go back in time, and users mostly go back into the last failover. So one run
+ * follows the moment that is shown, and another one waits at the last fault. Thread-safe.
  */
 final class StandbyRuns implements AutoCloseable {
     private final StandbyRun follower;
     private final StandbyRun atFault;
 
-    /** @param scenario all that has happened in the simulation until the moment of the call */
+    /** @param scenario supplies everything that has happened in the simulation so far */
     StandbyRuns(Supplier<CompletionStage<Scenario>> scenario) {
         follower = new StandbyRun(scenario);
         atFault = new StandbyRun(scenario);
     }
 
     /**
-     * Follows in the background. Returns at once. Times are microseconds since the beginning of the simulation.
+     * Moves the runs in the background. Returns at once. Times are microseconds since the start of the simulation.
      *
-     * @param shownMicros not later than its present
-     * @param faultMicros of the last fault until then; empty if that is too long ago to turn off from there
+     * @param shownMicros not later than its current time
+     * @param faultMicros of the last fault until then; empty if that is too long ago to branch from
      */
     void stayAt(long shownMicros, OptionalLong faultMicros) {
         faultMicros.ifPresent(atFault::stayAt);
-        // to begin again would only take the processor from the other run
+        // restarting the follower would only take CPU time from the other run
         if (faultMicros.isEmpty() || follower.reachedMicros() <= shownMicros) {
             follower.stayAt(shownMicros);
         }
     }
 
     /**
-     * Gives the oldest run away that can become that future.
+     * Hands over the most advanced run that can continue as the given branch.
      *
-     * @param atMicros after the beginning of the simulation, where the future turns off
+     * @param atMicros the branch point, since the start of the simulation
      */
     Optional<VirtualRun> take(Scenario future, long atMicros) {
         boolean isFollowerOlder = follower.reachedMicros() >= atFault.reachedMicros();
@@ -49,10 +49,10 @@ final class StandbyRuns implements AutoCloseable {
     }
 
     /**
-     * A run of that future shortly before the moment where it turns off. Without a run that waits, the whole past is simulated again on the caller's thread.
+     * Returns a run of the branch shortly before its branch point. Without a standby run, the whole past is simulated again on the caller's thread.
      *
-     * @param restMicros so much of the way may be left
-     * @param progress is told how much of the way is done, in percent; what it throws ends the attempt
+     * @param restMicros how much virtual time may remain until the branch point
+     * @param progress receives the progress in percent; an exception from it aborts the attempt
      */
     VirtualRun bringTo(Scenario future, long atMicros, long restMicros, IntConsumer progress) {
         VirtualRun run = take(future, atMicros).orElseGet(() -> {

@@ -16,7 +16,7 @@ import org.clusterarium.simulator.twin.ReplicationTwin;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.Twin;
 
-/** Copies a cluster, or masters with replicas and their Sentinels, into a scenario: nodes, settings, writes per second, and how long messages travel. */
+/** Copies a cluster, or masters with replicas and their Sentinels, into a simulation scenario: nodes, settings, writes per second, and network latency. */
 public final class TwinMaker {
     private static final int FEWEST_WRITES = 100;
     private static final int MAX_WRITES = 100_000;
@@ -26,10 +26,10 @@ public final class TwinMaker {
     private TwinMaker() {}
 
     /**
-     * The scenario in which nothing happens to the copy.
+     * Returns a scenario with the copy and no faults.
      *
-     * @param configuration of each node, as far as it told it
-     * @param roundTripsMicros measured answers of its nodes to small questions
+     * @param configuration of each node, as far as it is known
+     * @param roundTripsMicros measured round-trip times of small commands to the nodes
      * @throws IllegalArgumentException saying what cannot be simulated, and why
      */
     public static Scenario of(
@@ -43,7 +43,7 @@ public final class TwinMaker {
         if (!shown.topology().has(Capability.SLOTS)) {
             return new Scenario.Replicated(ReplicationTwin.of(shown, configuration));
         }
-        // they are the same everywhere in a cluster, or the doctor complains
+        // take the settings of one node: they are the same on all nodes of a cluster, or the health check reports it
         Map<String, String> settings = configuration.values().stream()
                 .filter(values -> !values.isEmpty())
                 .findFirst()
@@ -54,7 +54,7 @@ public final class TwinMaker {
         return new Scenario.Copied(Twin.of(shown, copied));
     }
 
-    /** Answers of the commands that keep the picture up to date. */
+    /** Returns the round-trip times of the logged polls, in microseconds. */
     public static LongStream roundTrips(CommandLog log) {
         return log.latest(true).stream()
                 .filter(CommandLog.Entry::watching)
@@ -63,8 +63,8 @@ public final class TwinMaker {
     }
 
     /**
-     * Half of a round trip is one way. The quicker half of them says most of the network: in the others a server or we were busy. Without enough of them it is taken
-     * for a quiet data centre.
+     * Estimates the one-way latency as half the round-trip time. It uses the faster half of the samples, because in the others a server or this program was busy.
+     * With too few samples, it assumes a quiet data centre.
      */
     private static Fault.Weather network(LongStream roundTripsMicros) {
         List<Long> sorted = roundTripsMicros.sorted().boxed().toList();
@@ -76,7 +76,7 @@ public final class TwinMaker {
         return new Fault.Weather(least, most, 0);
     }
 
-    /** All commands of the masters are taken for writes: servers do not count them apart. */
+    /** Estimates the writes per second. All commands of the masters count as writes, because servers do not count them separately. */
     private static int writes(DeploymentSnapshot shown) {
         double commands = shown.topology().masters().stream()
                 .map(ClusterNode::id)

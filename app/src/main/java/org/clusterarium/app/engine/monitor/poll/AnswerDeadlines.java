@@ -7,25 +7,25 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Finds nodes that hang, long before their connection times out. A slow link or a busy desktop must not look like that. Times are arguments, in microseconds.
+ * Detects hanging nodes long before their connection times out, without mistaking a slow link or a busy desktop for a hang. Times are passed in, in microseconds.
  * Thread-safe.
  */
 final class AnswerDeadlines {
-    /** An answer is overdue so long after twice the node's usual time. */
+    /** A reply is overdue this long after twice the node's usual response time. */
     private static final long GRACE_MICROS = 1_000_000;
-    /** A question that was asked so much later did not wait in the same queue of this program. */
+    /** A request that was sent this much later than another did not wait in the same queue of this program. */
     private static final long LATER_MICROS = 500_000;
 
     private final Map<NodeAddress, Long> open = new HashMap<>();
     private final Map<NodeAddress, Long> usual = new HashMap<>();
-    /** When the newest question was asked that got an answer. */
+    /** Send time of the newest request that got a reply. */
     private long newestAnswered = Long.MIN_VALUE;
 
     synchronized void asked(NodeAddress node, long nowMicros) {
         open.put(node, nowMicros);
     }
 
-    /** The question has ended, with or without an answer. */
+    /** Records that the request to a node has ended, with or without a reply. */
     synchronized void ended(NodeAddress node, boolean isAnswered, long nowMicros) {
         Long asked = open.remove(node);
         if (asked != null && isAnswered) {
@@ -42,10 +42,10 @@ final class AnswerDeadlines {
     }
 
     /**
-     * The nodes whose answer is overdue, and when each was asked. If there are other nodes, one of them must have answered meanwhile: otherwise the way to
-     * all of them may be slow.
+     * Returns the nodes whose reply is overdue, with the send time of each request. If there are other nodes, one of them must have replied meanwhile; otherwise the
+     * whole network may be slow.
      *
-     * @param answering the nodes that count as answering so far
+     * @param answering the nodes that currently count as answering
      */
     synchronized Map<NodeAddress, Long> overdue(Set<NodeAddress> answering, long nowMicros) {
         return open.entrySet().stream()

@@ -66,11 +66,11 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private long coverageMicros;
 
     /**
-     * What a deployment is apart from its nodes.
+     * The properties of a deployment apart from its nodes.
      *
-     * @param lab the faults port, for labs only
+     * @param lab the interface for injecting faults, for labs only
      * @param timeline grows with every poll; the tap of a lab writes into it too
-     * @param log of the gateway
+     * @param log the command log of the gateway
      */
     public record Identity(
             String name, DeploymentKind kind, Optional<Lab> lab, RecordedTimeline timeline, CommandLog log) {
@@ -84,7 +84,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
      * @param gateway closed together with the session
      * @param plan which nodes to ask, and how often
      * @param nowMicros the deployment's clock, microseconds of Unix time
-     * @param surroundings what is known without asking, as of now; called once per poll
+     * @param surroundings supplies the facts that are known without asking the nodes; called once per poll
      */
     public ClusterSession(
             Identity identity,
@@ -117,12 +117,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         onTouch = newListener;
     }
 
-    /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
+    /** Switches to the slow polling rate, or back to the usual rate with an immediate poll. Never blocks. */
     public void rest(boolean isResting) {
         poller.rest(isResting);
     }
 
-    /** While this says that no view shows the deployment, it is asked less, and its timeline keeps less. */
+    /** While the condition is true, the deployment counts as hidden: it is polled less often, and its timeline keeps fewer snapshots. */
     public void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
         poller.hideWhile(condition);
@@ -133,22 +133,22 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         sentinels = reports;
     }
 
-    /** A name that can change, as with the language of the window. */
+    /** Sets a supplier for the name, so that the name can change, for example with the language of the window. */
     public void callIt(Supplier<String> changing) {
         name = changing;
     }
 
-    /** Calls as soon as there is something to see: now, or on the poller's thread, where it must not block. */
+    /** Runs the callback once the first snapshot exists: immediately, or later on the poller's thread, where it must not block. */
     public void onceSeen(Runnable shown) {
         first.thenRun(shown);
     }
 
-    /** What can be done on it from now on. */
+    /** Sets the service that runs operations on this deployment. */
     public void offer(Operations work) {
         operations = Optional.of(work);
     }
 
-    /** The way to single keys from now on. */
+    /** Sets the service for single keys. */
     public void offer(KeyService desk) {
         keys = Optional.of(desk);
     }
@@ -261,12 +261,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         gateway.close();
     }
 
-    /** The bus connections that a node told last. */
+    /** Returns the cluster bus links that a node reported last. */
     public List<BusLink> linksOf(NodeId node) {
         return polls.links().getOrDefault(node, List.of());
     }
 
-    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    /** Reads the metrics for the history from each server. Never fails: servers that do not answer are missing. */
     public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
         return polls.metrics(latest);
     }
@@ -294,7 +294,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         changes.forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
-            // slots fall silent with their master, which may have been before this poll
+            // slots lose their coverage when their master stops answering, which may have been before this poll
             long since = changes.stream().mapToLong(TraceEvent::timeMicros).reduce(snapshot.timeMicros(), Math::min);
             coverageMicros = Math.max(coverageMicros, since);
             timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));

@@ -25,8 +25,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.NodeVitals;
 
 /**
- * Asks the nodes that answer for what a snapshot does not have: bus links, vitals and the metrics of the history. No method blocks. A node that refuses a
- * question is not asked it again, because each refusal goes into its ACL log.
+ * Polls the answering nodes for data that a snapshot lacks: bus links, vitals and the metrics of the history. No method blocks. A command that a node refuses is not
+ * sent to it again, because each refusal goes into its ACL log.
  */
 final class NodePolls {
     private static final long LINKS_MICROS = 5_000_000;
@@ -34,7 +34,7 @@ final class NodePolls {
     private static final NodeCommand LINKS = NodeCommand.of("CLUSTER", "LINKS");
     private static final NodeCommand INFO = NodeCommand.of("INFO");
     private static final NodeCommand SLOW_COMMANDS = NodeCommand.of("SLOWLOG", "LEN");
-    /** Pairs of nodes that the answers of one round of links tell of. */
+    /** Maximum number of node pairs that the CLUSTER LINKS replies of one round cover. */
     private static final int PAIRS = PollRhythm.NODES_AT_FULL_PACE * PollRhythm.NODES_AT_FULL_PACE;
 
     private final ClusterGateway gateway;
@@ -60,7 +60,7 @@ final class NodePolls {
         return snapshot.topology().nodes().stream().filter(node -> snapshot.answers(node.id()));
     }
 
-    /** The bus links that each node told last. */
+    /** Returns the bus links that each node reported last. */
     Map<NodeId, List<BusLink>> links() {
         return links;
     }
@@ -97,7 +97,7 @@ final class NodePolls {
         }
     }
 
-    /** The vitals that each node told last. Asks again every few seconds, as long as a view calls this. */
+    /** Returns the vitals that each node reported last. Refreshes them every few seconds, as long as a view calls this. */
     Map<NodeId, NodeVitals> vitals(DeploymentSnapshot snapshot) {
         if (snapshot.timeMicros() - vitalsAskedMicros >= VITALS_MICROS) {
             vitalsAskedMicros = snapshot.timeMicros();
@@ -125,7 +125,7 @@ final class NodePolls {
         }
     }
 
-    /** Sends one INFO to each server. Never fails: servers that do not tell their figures are missing. */
+    /** Reads the metrics with one INFO per server. Never fails: servers that do not report them are missing. */
     CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics(DeploymentSnapshot snapshot) {
         Map<NodeId, Map<Metric, Double>> readings = new ConcurrentHashMap<>();
         Stream<CompletionStage<Void>> answers = answering(snapshot)

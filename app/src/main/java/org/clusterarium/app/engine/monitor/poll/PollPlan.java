@@ -10,12 +10,12 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Which nodes a poller asks, how often, and what it makes of the answers.
+ * Which nodes a poller asks, how often, and how it processes the replies.
  *
- * @param seeds reachable addresses as of now, asked first; further nodes are found through them
- * @param reachable where a node is asked, from its id and what it announces
- * @param announced what a server outside a cluster is called that is reached there
- * @param lens sees the answers of each round first and may complete them
+ * @param seeds the current reachable addresses, asked first; further nodes are found through them
+ * @param reachable maps a node's id and announced address to the address at which it is polled
+ * @param announced maps a reachable address to the announced one, for servers outside a cluster
+ * @param lens gets the replies of each round first, and may complete them
  */
 public record PollPlan(
         Supplier<List<NodeAddress>> seeds,
@@ -30,19 +30,18 @@ public record PollPlan(
     }
 
     /**
-     * How often nodes are asked.
+     * The polling intervals.
      *
-     * @param resting between two rounds while all is well, nothing happens and no view needs more
-     * @param calm between two rounds while all is well
-     * @param alarm between two rounds while slots are without owner, and for a while after; with more than {@link #NODES_AT_FULL_PACE} nodes never
-     *     less than a second
-     * @param timeout how long a round waits for answers before it shows what there is
+     * @param resting between two rounds while the deployment is healthy and idle, and no view needs more
+     * @param calm between two rounds while the deployment is healthy
+     * @param alarm between two rounds while slots have no owner, and for a while after; with more than {@link #NODES_AT_FULL_PACE} nodes never less than a second
+     * @param timeout how long a round waits for replies before it publishes those that have arrived
      */
     public record PollRhythm(Duration resting, Duration calm, Duration alarm, Duration timeout) {
-        /** Nodes on this machine. They are asked at once when something happens, and rarely while nothing does. */
+        /** The intervals for lab nodes on this machine. They are polled at once when something happens, and rarely while nothing does. */
         public static final PollRhythm LAB = new PollRhythm(
                 Duration.ofSeconds(3), Duration.ofSeconds(1), Duration.ofMillis(100), Duration.ofMillis(150));
-        /** Servers outside this program, which have other things to do. What happens there is known only by asking, so that there is no rest. */
+        /** The intervals for real servers, which have other work to do. There is no slower resting rate, because only polling reveals their changes. */
         public static final PollRhythm REMOTE = new PollRhythm(
                 Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(250), Duration.ofMillis(400));
 

@@ -11,15 +11,14 @@ import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Which nodes a poller asks in a round, and how much. Every node prints a line about every other, so that asking all for their views costs the square of
- * their number. Up to {@link PollRhythm#NODES_AT_FULL_PACE} nodes tell all they know in every round. Of a crowd only a few witnesses do, who know who
- * died and who was promoted; the others show every few seconds that they live, and tell their views in turns. Pure: time is an argument. Not
- * thread-safe.
+ * Chooses which nodes a poller asks in a round, and for what. CLUSTER NODES prints a line for every node, so asking all nodes has quadratic cost. Up to
+ * {@link PollRhythm#NODES_AT_FULL_PACE} nodes are all asked for their views in every round. In larger clusters only a few witness nodes are, which is enough to see
+ * failures and promotions. The others get a liveness check every few seconds, and report their views in turns. Time is passed in. Not thread-safe.
  */
 final class PollTurns {
-    /** Nodes that tell their views in every round; several, in case one is cut off. */
+    /** Number of nodes that report their views in every round; several, in case one is cut off. */
     static final int WITNESSES = 3;
-    /** Lines of CLUSTER NODES that a crowd prints for us, as many as the largest cluster at full pace. */
+    /** Budget of CLUSTER NODES lines per second in a large cluster: as many as the largest cluster that is polled at full pace prints. */
     static final int LINES_PER_SECOND = PollRhythm.NODES_AT_FULL_PACE * PollRhythm.NODES_AT_FULL_PACE;
 
     static final int SIGNS_PER_SECOND = 150;
@@ -41,9 +40,9 @@ final class PollTurns {
     }
 
     /**
-     * The questions of the round that begins now.
+     * Returns the questions for the round that begins now.
      *
-     * @param known the nodes that answered when they were asked last; all others are asked for everything
+     * @param known the nodes that answered their last poll; all others are asked for their views
      */
     Map<NodeAddress, Question> next(Collection<NodeAddress> targets, Set<NodeAddress> known, long nowMicros) {
         Map<NodeAddress, Question> questions = new LinkedHashMap<>();
@@ -73,7 +72,7 @@ final class PollTurns {
         return questions;
     }
 
-    /** What was not spent within a second is lost: after a pause no node is asked more than usual. */
+    /** Refills the budgets of views and liveness checks. They hold at most one second's worth, so that there is no burst after a pause. */
     private void earn(long nowMicros, int nodes) {
         double seconds = Math.clamp((nowMicros - lastMicros) / MICROS_PER_SECOND, 0, 1);
         lastMicros = nowMicros;
@@ -82,7 +81,7 @@ final class PollTurns {
         signs = Math.min(SIGNS_PER_SECOND, signs + seconds * SIGNS_PER_SECOND);
     }
 
-    /** Those whose turn was the longest ago. */
+    /** Assigns the question to the nodes that have waited longest for it, and returns their number. */
     private static int take(
             List<NodeAddress> crowd,
             Map<NodeAddress, Long> turns,

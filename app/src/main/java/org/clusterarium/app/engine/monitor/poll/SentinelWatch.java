@@ -27,17 +27,17 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.TraceEvent;
 import org.slf4j.LoggerFactory;
 
-/** Asks the Sentinels of a deployment again and again what they think, and hears what they publish. Looks for them where none is known. */
+/** Polls the Sentinels of a deployment and subscribes to their events. Searches for Sentinels while none is known. */
 public final class SentinelWatch implements AutoCloseable {
     private static final long PAUSE_MILLIS = 1_000;
-    /** While no view shows the deployment. What Sentinels publish still arrives at once. */
+    /** Poll interval while no view shows the deployment. Published events still arrive at once. */
     private static final long HIDDEN_PAUSE_MILLIS = 10_000;
-    /** What a Sentinel publishes is asked for at once, a few at a time. */
+    /** Delay between a published event and the poll that it triggers, so that one poll covers several events. */
     private static final long SHORTEST_PAUSE_MILLIS = 200;
-    /** Between two searches: each costs every server a look at its clients. */
+    /** Interval between two searches for Sentinels. Each search makes every server list its clients. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** Rights change rarely. */
+    /** Interval between two checks whether the servers accept the Sentinels' commands. Permissions change rarely. */
     private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Sources sources;
@@ -62,7 +62,7 @@ public final class SentinelWatch implements AutoCloseable {
      * Where Sentinels may be found.
      *
      * @param seeds may be Sentinels themselves
-     * @param servers where those are reached that they may watch: empty while there is no answer, and an empty list where no server can be watched
+     * @param servers the reachable addresses of servers that Sentinels may monitor: empty while unknown, and an empty list if no server can have Sentinels
      */
     public record Sources(List<NodeAddress> seeds, Supplier<Optional<List<NodeAddress>>> servers) {}
 
@@ -88,17 +88,17 @@ public final class SentinelWatch implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("sentinel-watch").unstarted(this::run);
     }
 
-    /** Begins to look, on a thread of its own. */
+    /** Starts polling on a separate thread. */
     public void start() {
         thread.start();
     }
 
-    /** While this says so, Sentinels that tell their news themselves are asked less often. */
+    /** While the condition is true, Sentinels are polled less often, provided that all of them have a working subscription. */
     public void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
     }
 
-    /** What they said last; empty while none was found. */
+    /** Returns the latest reports of the Sentinels; empty while none was found. */
     public SentinelReports latest() {
         return latest;
     }
@@ -118,7 +118,7 @@ public final class SentinelWatch implements AutoCloseable {
         }
     }
 
-    /** Whether a Sentinel has published something before the next look is due. */
+    /** Waits until the next poll is due. Returns true if a Sentinel published an event before that. */
     private boolean awaitNews() throws InterruptedException {
         for (long waited = PAUSE_MILLIS;
                 news.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
@@ -133,7 +133,7 @@ public final class SentinelWatch implements AutoCloseable {
         return true;
     }
 
-    /** The pause follows after a failure, too. */
+    /** Polls once and logs any failure, so that the usual pause also follows a failure. */
     private void tryLook(boolean hasNews) {
         try {
             look();
@@ -156,7 +156,7 @@ public final class SentinelWatch implements AutoCloseable {
         hear();
     }
 
-    /** Whether the servers would obey the Sentinels. Asked beside the looks, which a server that hangs must not hold up. */
+    /** Checks once a minute whether the servers would accept the Sentinels' commands. Runs in the background, so that a hanging server does not delay the polls. */
     private void tryOrders() {
         if (System.nanoTime() - triedNanos < TRIAL_NANOS) {
             return;

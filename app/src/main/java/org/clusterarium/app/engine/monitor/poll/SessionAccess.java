@@ -21,11 +21,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * What a session offers to work on its servers.
+ * The access to a session's servers that operations need.
  *
- * @param gateway of the session, whose mode says what may be done
- * @param secrets with which servers log in at each other
- * @param guide knows the ways now
+ * @param gateway of the session, whose mode decides what is allowed
+ * @param secrets the logins with which servers log in to each other
+ * @param guide knows the current addresses of the nodes
  * @param nowMicros the deployment's clock
  */
 public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros) {
@@ -36,28 +36,28 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
         AddressMap routes();
 
-        /** A server will be a member, and is reached where it does not say. */
+        /** Adds the route to a future member that is reachable at another address than it announces. */
         void reachedAt(AddressMap.Entry way);
 
-        /** What dies together; nodes that are absent stand for the host of their address. */
+        /** Returns the host, that is the failure domain, of each node. For missing nodes, the host of their address applies. */
         Map<NodeId, String> hosts();
 
-        /** What dies together with a server at an address, be it a member or not. */
+        /** Returns the host, that is the failure domain, of the server at an address. It need not be a member. */
         String hostOf(NodeAddress address);
 
-        /** What the Sentinels say that watch the masters. */
+        /** Returns the latest reports of the Sentinels that monitor the masters. */
         SentinelReports sentinels();
 
-        /** Where files belong that end together with the deployment; empty if its operations outlive the session. */
+        /** Returns the folder for files that are deleted with the deployment; empty if its operations outlive the session. */
         Optional<Path> ownFolder();
 
-        /** Something has changed: look again now. Never blocks. */
+        /** Triggers a poll now, because something has changed. Never blocks. */
         void refresh();
 
         /** Adds replicas to the polls that their master does not list, by their reachable addresses. */
         default void alsoPoll(List<NodeAddress> replicas) {}
 
-        /** Hears of an operation that has ended or stands still. Never blocks. */
+        /** Called when an operation has ended or stopped. Never blocks. */
         default void stopped(OperationState operation) {}
     }
 
@@ -68,7 +68,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
     }
 
     /**
-     * Looks closely. Blocks.
+     * Makes a detailed survey with the given measures. Blocks.
      *
      * @throws IllegalStateException if no node answers
      */

@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.ServerConsole;
 
-/** Commands that a person types for the servers of a session. */
+/** Sends commands that the user types to the servers of a session. */
 public record SessionConsole(ServerGateway gateway) implements ServerConsole {
     @Override
     public CompletionStage<CommandTable> commands(NodeAddress node) {

@@ -2,17 +2,17 @@ package org.clusterarium.app.engine.monitor.poll;
 
 import org.clusterarium.model.operation.Operations;
 
-/** The work on the servers of a session, which ends together with it. */
+/** The service that runs operations on the servers of a session. It is closed together with the session. */
 public interface SessionWork extends Operations, AutoCloseable {
-    /** Makes it for a session. */
+    /** Creates this service for a session. */
     interface Maker {
         SessionWork on(SessionAccess place);
     }
 
-    /** Whether commands of an operation may be on their way. */
+    /** Whether commands of an operation may be in flight. */
     boolean isRunning();
 
-    /** Brings what runs to a safe point, waiting for it a while; what is unfinished then is found by the next session. */
+    /** Stops a running operation at a safe point, waiting for a limited time. The next session finds an operation that is left unfinished. */
     @Override
     void close();
 }

@@ -40,21 +40,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the nodes of a cluster again and again, on one virtual thread, as {@link PollTurns} says, and hands out a snapshot per round. A node that
- * takes long is not waited for: its answer counts in a later round.
+ * Polls the nodes of a cluster on one virtual thread, as {@link PollTurns} chooses them, and publishes a snapshot per round. It does not wait for a slow node: its
+ * reply counts in a later round.
  */
 public final class TopologyPoller implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyPoller.class);
     private static final Duration AFTERMATH = Duration.ofSeconds(3);
-    /** The first connection to a node takes longer than a question. */
+    /** Timeout for a newly found node. It is longer than usual, because the connection must be opened first. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
 
     /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
     private static final long HIDDEN_MICROS = 15_000_000;
-    /** After a change, polls keep their pace for so long: more changes usually follow. */
+    /** After a change, polls keep their usual rate for this long, because more changes usually follow. */
     private static final long UNREST_MICROS = 15_000_000;
 
-    /** If a round ends so much later than it should, this program was held up, and answers may wait to be read. */
+    /** If a round ends this much later than it should, this program was stalled, and replies may be waiting to be read. */
     private static final long HELD_UP_MICROS = 200_000;
 
     private static final int LARGEST_CLUSTER = 1000;
@@ -111,7 +111,7 @@ public final class TopologyPoller implements AutoCloseable {
         wakeUps.offer(true);
     }
 
-    /** Polls less often from now on, or at the usual pace and at once. Never blocks. */
+    /** Switches to the slow polling rate, or back to the usual rate. A change triggers a poll. Never blocks. */
     public void rest(boolean isResting) {
         if (resting != isResting) {
             resting = isResting;
@@ -119,7 +119,7 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
-    /** While this says so and all is calm, polls are rare, and heartbeats tell when one is needed. */
+    /** While the condition is true and nothing changes, full polls are rare, and heartbeats detect when one is needed. */
     void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
     }
@@ -129,7 +129,7 @@ public final class TopologyPoller implements AutoCloseable {
         noticesHangs = true;
     }
 
-    /** When each node answered last; for a silent one, when it was asked the first question that it did not answer. */
+    /** Returns when each node last replied; for a silent node, when the first unanswered request was sent. */
     Map<NodeId, Long> sinceMicros() {
         return sinceMicros;
     }
@@ -158,7 +158,7 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
-    /** The pause follows after a failure, too: one that comes back each time must not make servers answer without end. */
+    /** Runs a round and logs any failure. The usual pause then follows, so that a recurring failure does not flood the servers. */
     private void tryRound(boolean isWanted) {
         try {
             if (isWanted || !beats()) {
@@ -169,7 +169,7 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
-    /** Whether a heartbeat was enough. */
+    /** Sends a heartbeat instead of a poll if the deployment is hidden and calm. Returns whether that was enough. */
     private boolean beats() {
         long now = nowMicros.getAsLong();
         boolean isCalm = isHidden.getAsBoolean()
@@ -190,7 +190,7 @@ public final class TopologyPoller implements AutoCloseable {
 
     private void round() {
         if (beatMicros > snapshot.timeMicros() && !closed) {
-            // readers learn until when all was well
+            // publish the time of the last good heartbeat, so that readers know until when the deployment was healthy
             assemble(beatMicros);
             sink.accept(snapshot);
         }
@@ -242,7 +242,7 @@ public final class TopologyPoller implements AutoCloseable {
         return (question == PollTurns.Question.SIGN && before != null
                         ? reader.readFigures(address, before)
                         : reader.read(address, Optional.ofNullable(before)))
-                // a Sentinel closes all connections of a server whose role it changes
+                // retry once after a quick failure: a Sentinel closes all connections of a server whose role it changes
                 .thenCompose(answer ->
                         answer.isEmpty() && before != null && nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS
                                 ? reader.read(address, Optional.of(before))
@@ -295,8 +295,8 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     /**
-     * Asks each server one short question between the polls of a deployment that no view shows. A heartbeat costs a small part of a poll, and tells within a
-     * second that a server has stopped, or that roles or the state of the cluster have changed. One thread at a time.
+     * Sends each server one short command between the polls of a deployment that no view shows. A heartbeat is much cheaper than a poll. It detects within a second
+     * that a server has stopped, or that roles or the cluster state have changed. Not thread-safe.
      */
     static final class Heartbeat {
         private static final NodeCommand OF_MEMBERS = NodeCommand.of("CLUSTER", "INFO");
@@ -320,7 +320,7 @@ public final class TopologyPoller implements AutoCloseable {
             this.gateway = gateway;
         }
 
-        /** Whether all servers answer in time, and say what they said at the last heartbeat. Blocks for at most {@code timeout}. */
+        /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
         boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
             Map<NodeAddress, List<String>> said = new ConcurrentHashMap<>();
             CompletableFuture.allOf(servers.stream()
@@ -341,7 +341,7 @@ public final class TopologyPoller implements AutoCloseable {
             return last.size() == servers.size() && last.equals(before);
         }
 
-        /** The text is only compared, so it needs no cleaning. */
+        /** Returns the lines of the reply that stay the same while nothing happens. They are only compared, so they need no sanitizing. */
         private static List<String> steadyLines(NodeReply reply) {
             List<String> lines = new ArrayList<>();
             if (reply instanceof NodeReply.Text text) {

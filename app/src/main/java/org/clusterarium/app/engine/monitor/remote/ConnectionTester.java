@@ -38,7 +38,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 
-/** Tries a connection once, without keeping it: what the seeds are, which nodes there are, and where each of them is reached. */
+/** Tests connection settings once, without keeping a session. It finds out what the seeds are, which nodes exist, and where each is reachable. */
 public final class ConnectionTester {
     private static final GatewayLimits LIMITS = new GatewayLimits(
             Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(30));
@@ -75,11 +75,11 @@ public final class ConnectionTester {
     }
 
     /**
-     * Blocks for some seconds where nodes do not answer.
+     * Runs the test. Blocks for some seconds if nodes do not answer.
      *
-     * @param ofSentinels login of Sentinels, if they have one of their own
-     * @param tunnel closed when the trial is over
-     * @param log hears of every command
+     * @param ofSentinels login of the Sentinels, if they have their own
+     * @param tunnel closed when the test is over
+     * @param log is notified of every command
      */
     public static ConnectReport test(
             ConnectionSettings settings,
@@ -122,7 +122,8 @@ public final class ConnectionTester {
                                 view.nodes().size() == 1 && view.assignedSlots().isEmpty());
         NodeLocations found = NodeLocations.of(answers);
         AddressGuess guess = new AddressGuess(gateway.forPolling(), settings.seeds());
-        // otherwise a member that does not answer is dead, and servers beside the seeds must not get the password
+        // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
+        // ports must not get the password
         List<NodeRoute> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
         return new ConnectReport(shape, seeds, ways, denied, uncreated);
     }
@@ -131,7 +132,7 @@ public final class ConnectionTester {
         return watching.servers().stream().map(gateway.routes()::reachable).toList();
     }
 
-    /** A Sentinel is as good as a server if one answers that it watches. */
+    /** Returns a successful result for a seed that is a Sentinel, if a server that it monitors answers. */
     private static Optional<SeedAnswer> ofSentinel(
             NodeAddress seed, SentinelReports watching, List<NodeObservation> answers) {
         return watching.all().stream()
@@ -159,7 +160,7 @@ public final class ConnectionTester {
     }
 
     private Trouble trouble(NodeAddress seed) {
-        // a login was given: only the questions to a Sentinel were without
+        // ignore PASSWORD_NEEDED if a login was given: it comes from the Sentinel queries, which were sent without one
         boolean hasLogin = secrets.secretFor(seed).isPresent();
         Trouble known = Stream.concat(refused.stream(), troubles.now().stream())
                 .filter(trouble -> !hasLogin || trouble.kind() != TroubleKind.PASSWORD_NEEDED)
@@ -171,7 +172,7 @@ public final class ConnectionTester {
                 .orElse(known);
     }
 
-    /** Silence and hanging up may mean that one side speaks TLS and the other does not. */
+    /** Probes for a TLS mismatch, because a timeout or a closed connection may mean that only one side speaks TLS. */
     private Optional<TroubleKind> spoken(NodeAddress seed, TroubleKind kind) {
         boolean encrypted = settings.tls().enabled();
         if (!encrypted && (kind == TroubleKind.LOST || kind == TroubleKind.NOT_REDIS)) {
@@ -180,7 +181,8 @@ public final class ConnectionTester {
         if (encrypted
                 && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
             return knock(seed, way -> ProtocolProbe.speaksPlain(way, KNOCK), TroubleKind.TLS_NOT_SPOKEN)
-                    // since TLS 1.3 a client learns only after its own handshake that its certificate is missed
+                    // since TLS 1.3, a client learns only after its own handshake that the server requires a
+                    // certificate
                     .or(() -> Optional.of(kind == TroubleKind.LOST ? TroubleKind.TLS_CLIENT_CERTIFICATE : kind));
         }
         return Optional.empty();
@@ -194,7 +196,7 @@ public final class ConnectionTester {
         }
     }
 
-    /** It answers, but not as a data node does. */
+    /** Finds out what is wrong with a seed that answers, but not like a data node. */
     private Trouble whatElse(NodeAddress seed) {
         NodeReply info = gateway.forPolling().ask(seed, NodeCommand.of("INFO"));
         // redis_mode, or server_mode of Valkey 9

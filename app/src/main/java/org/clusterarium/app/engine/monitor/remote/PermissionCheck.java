@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Permission.Purpose;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks a server what of all that the application can do this user may not do: ACL DRYRUN (redis 7.0 and newer; {@code acl.c}, aclCommand). */
+/** Finds the commands that the application needs but this user may not run, with ACL DRYRUN (Redis 7.0 and newer; {@code acl.c}, aclCommand). */
 final class PermissionCheck {
     private static final List<String> WATCHING = List.of(
             "info",
@@ -46,10 +46,10 @@ final class PermissionCheck {
             "cluster|getkeysinslot",
             "cluster|countkeysinslot",
             "migrate",
-            // by these the source of a MIGRATE brings keys to the target (cluster.c, migrateCommand)
+            // the source of a MIGRATE sends these to the target (cluster.c, migrateCommand)
             "select",
             "restore-asking");
-    /** By the sub-command of CLUSTER that a server needs to have for them. */
+    /** The commands of atomic slot migration, by the CLUSTER subcommand that a server must have for them. */
     private static final Map<String, List<String>> MOVING_SLOTS = Map.of(
             "MIGRATION",
             List.of("cluster|migration"),
@@ -59,13 +59,13 @@ final class PermissionCheck {
     private final ClusterGateway gateway;
     private final NodeAddress node;
 
-    /** @param node where the gateway reaches it */
+    /** @param node the address at which the gateway reaches the node */
     PermissionCheck(ClusterGateway gateway, NodeAddress node) {
         this.gateway = gateway;
         this.node = node;
     }
 
-    /** What is missing; empty if the server does not tell, which older ones cannot and others may deny. */
+    /** Returns the missing permissions, or empty if they are unknown: older servers lack ACL DRYRUN, and others may deny it. */
     CompletionStage<Optional<List<Permission>>> missing() {
         return gateway.sendAll(node, List.of(NodeCommand.of("ACL", "WHOAMI"), MasterProbes.SLOT_MOVE_QUESTION))
                 .thenCompose(replies -> replies.get(0)
@@ -74,7 +74,7 @@ final class PermissionCheck {
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 
-    /** @param migrations by which the server moves slots itself: then it needs no moving of keys for that */
+    /** @param migrations the server's subcommands for atomic slot migration; with one of them, only repairs need the commands that move keys */
     private CompletionStage<Optional<List<Permission>>> missing(String user, Set<String> migrations) {
         List<String> operating = new ArrayList<>(OPERATING);
         migrations.forEach(name -> operating.addAll(MOVING_SLOTS.getOrDefault(name, List.of())));

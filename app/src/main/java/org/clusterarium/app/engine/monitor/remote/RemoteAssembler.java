@@ -24,8 +24,8 @@ final class RemoteAssembler {
     private volatile AddressMap known;
 
     /**
-     * @param seeds whose answers always count
-     * @param routes told of each map that differs from the one before
+     * @param seeds addresses whose replies always count
+     * @param routes is called with each changed address map
      */
     RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, Consumer<AddressMap> routes) {
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
@@ -38,7 +38,7 @@ final class RemoteAssembler {
         return known;
     }
 
-    /** Where a server is reached that will be a member. */
+    /** Adds the route to a server that will become a member. */
     synchronized void learn(AddressMap.Entry way) {
         saved = saved.with(List.of(way));
         know(known.with(List.of(way)));

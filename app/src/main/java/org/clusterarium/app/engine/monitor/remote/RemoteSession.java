@@ -67,12 +67,9 @@ import org.clusterarium.model.watch.ServerConsole;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.model.watch.SlotGauge;
 
-/**
- * Servers outside this program that are being watched: connected through any seed that lives, to every node that is found; connected again
- * by itself when nodes return.
- */
+/** A session with servers outside this program. It connects through any live seed to every node that it finds, and reconnects automatically when nodes return. */
 public final class RemoteSession implements Deployment, RemoteConnection, AutoCloseable {
-    /** A window that has not drawn the deployment for so long does not show it. */
+    /** A deployment that the window has not drawn for this long counts as hidden. */
     private static final long HIDDEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ConnectionSettings settings;
@@ -96,7 +93,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private volatile PastEvents past = PastEvents.NONE;
     private volatile Optional<History> history = Optional.empty();
 
-    /** Sentinels without a login of their own are tried with that of the servers, and without one. */
+    /** The logins of servers and Sentinels. Sentinels without their own login are tried with that of the servers, and without any. */
     public record Logins(SecretSupplier servers, Optional<NodeSecret> sentinels) {}
 
     /**
@@ -108,7 +105,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     /**
      * @param gateway belongs to the session from now on
-     * @param worker makes what can be done on the servers
+     * @param worker creates the service for operations
      */
     public RemoteSession(
             ConnectionSettings settings,
@@ -149,7 +146,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.keys = new KeyWork(gateway.onKeys(), () -> latest().topology());
     }
 
-    /** Sentinels among the seeds are no servers, but know some. */
+    /** Returns the servers to poll: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
     private List<NodeAddress> servers(Set<NodeAddress> seeds) {
         SentinelReports sentinels = watch.latest();
         Set<String> others = new LinkedHashSet<>();
@@ -161,7 +158,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return List.copyOf(servers);
     }
 
-    /** Servers that a Sentinel may watch: nodes of a cluster never are. */
+    /** Returns the servers that a Sentinel may monitor: none in a cluster, and empty while no node is known. */
     private Optional<List<NodeAddress>> watchable() {
         DeploymentSnapshot now = latest();
         if (now.topology().nodes().isEmpty()) {
@@ -180,12 +177,12 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return cluster.linksOf(node);
     }
 
-    /** Begins to connect. Never fails: nodes that do not answer are told by {@link #troubles()}. */
+    /** Begins to connect. Never fails: {@link #troubles()} reports the nodes that do not answer. */
     public void start() {
         cluster.start();
     }
 
-    /** From now on it asks less and keeps less while no window draws it. Failures are still seen within a second. */
+    /** From now on polls less often and keeps fewer snapshots while no window draws the deployment. Failures are still detected within a second. */
     public void saveWhileHidden() {
         cluster.hideWhile(this::isHidden);
         watch.hideWhile(this::isHidden);
@@ -205,7 +202,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         }
     }
 
-    /** Keeps what happens from now on, and knows what was kept before. Reads a file. */
+    /** Reads the past events from the log's file, and records new events in it from now on. */
     public void keepIn(EventLog log) {
         past = log.read(WallClock.micros());
         events = Optional.of(log);
@@ -217,9 +214,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     /**
-     * Where its recorded past is read from now on.
+     * Sets the source of the recorded history.
      *
-     * @param way to that history; belongs to the session from now on
+     * @param way the tunnel to that history; belongs to the session from now on
      */
     public void offer(History recorded, Tunnel way) {
         historyWay = way;
@@ -231,7 +228,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return history;
     }
 
-    /** Sends commands, as the mode permits, to nodes by the addresses they announce. */
+    /** Returns the gateway, which sends the commands that the mode permits to nodes by their announced addresses. */
     public ClusterGateway gateway() {
         return gateway;
     }
@@ -241,7 +238,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return cluster.latest();
     }
 
-    /** What each server says now of the figures that the history keeps. Never fails: servers that do not answer are missing. */
+    /** Reads the metrics for the history from each server. Never fails: servers that do not answer are missing. */
     public CompletableFuture<Map<NodeId, Map<Metric, Double>>> metrics() {
         return cluster.metrics();
     }
@@ -336,7 +333,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return settings;
     }
 
-    /** The settings with what was learned since: where nodes are reached, for the next time. */
+    /** Returns the settings with the addresses at which nodes were last reached, to be saved for the next session. */
     public ConnectionSettings settingsToRemember() {
         List<NodeAddress> reached = cluster.latest().topology().nodes().stream()
                 .filter(this::isReachable)
@@ -364,7 +361,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return all;
     }
 
-    /** @param answer of {@link #isMigrating()}; any thread may ask it */
+    /** @param answer supplies the result of {@link #isMigrating()}; any thread may call it */
     public void setMigrating(BooleanSupplier answer) {
         migrating = answer;
     }
@@ -410,7 +407,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         events.ifPresent(log -> log.finish(timeline(), latest()));
     }
 
-    /** Where the nodes were when they were polled last. */
+    /** Gives operations the addresses of the nodes as of the last poll. */
     private final class Guide implements SessionAccess.Guide {
         private final Set<NodeAddress> seeds;
 
@@ -474,7 +471,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     private void onSnapshot(DeploymentSnapshot snapshot) {
-        // a few lines, and only when something has happened
+        // this writes only a few lines, and only when something has happened
         events.ifPresent(log -> log.add(timeline(), snapshot));
         if (watches.compareAndSet(false, true)) {
             // now it is known whether the seeds are servers

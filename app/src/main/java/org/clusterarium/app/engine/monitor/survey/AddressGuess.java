@@ -19,9 +19,9 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Looks for nodes that are not reached where they say: on the seeds' hosts, at the port they announce, at the distance at which others
- * were found, and at the ports beside the seeds', which is how containers are usually published. Only a node with the expected id counts. A
- * server there may belong to others: it gets the password only as one that a single server lists.
+ * Guesses the addresses of nodes that are not reachable at their announced ones, as is usual with published container ports. On the seeds' hosts it tries the
+ * announced port, the port offsets of nodes already found, and the ports next to the seeds'. Only a node with the expected id counts. A server there may belong to
+ * others, so for the password it is treated like an address that only one server lists.
  */
 public final class AddressGuess {
     private static final int MAX_TRIES = 64;
@@ -30,7 +30,7 @@ public final class AddressGuess {
     private final ClusterGateway gateway;
     private final List<NodeAddress> seeds;
 
-    /** @param gateway whose addresses are reachable ones */
+    /** @param gateway uses addresses as they are, without an address map */
     public AddressGuess(ClusterGateway gateway, List<NodeAddress> seeds) {
         this.gateway = gateway;
         this.seeds = seeds;
@@ -92,7 +92,7 @@ public final class AddressGuess {
         }
     }
 
-    /** Which of the sought nodes is there. Its list shows that it belongs to the others. */
+    /** Returns the id of the sought node at this address, if any. Its node list is passed to the gateway as proof that it is a member. */
     private CompletionStage<Optional<NodeId>> idAt(NodeAddress address, Set<NodeId> sought) {
         return gateway.send(address, NodeCommand.of("CLUSTER", "NODES"))
                 .thenApply(reply -> {

@@ -45,7 +45,7 @@ final class HotKeyFinder {
         this.nodes = nodes;
     }
 
-    /** The way that costs the servers least, of those that all of them know. */
+    /** Returns the cheapest method that all servers support. */
     HotKeys.Method way() {
         Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
                 .filter(replies -> replies.getFirst().answered())
@@ -80,12 +80,12 @@ final class HotKeyFinder {
                 "NET",
                 "COUNT",
                 HotKeys.MAX,
-                // ends by itself if this program does not end it
+                // the server stops automatically if this program does not stop it
                 "DURATION",
                 search.most().toSeconds() + 1));
         Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
-        // where another user has begun before, the answer is what was counted since then
+        // if another user has already started HOTKEYS, the result covers the time since then
         replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Error no && !no.forbidsCommand());
         Set<NodeAddress> begun = questions.useful(start, replies).keySet();
         waitFor(search);
@@ -132,7 +132,7 @@ final class HotKeyFinder {
                 replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
     }
 
-    /** Until the search is stopped, at most so long. */
+    /** Waits until the search is stopped or its time is over. */
     private void waitFor(HotKeySearch search) {
         long until = System.nanoTime() + search.most().toNanos();
         while (!search.isStopped().getAsBoolean() && System.nanoTime() < until) {
@@ -171,7 +171,11 @@ final class HotKeyFinder {
         });
     }
 
-    /** @param reply that tells whether the node did what was asked */
+    /**
+     * The hot keys of one node.
+     *
+     * @param reply shows whether the node ran the command
+     */
     private record Part(NodeReply reply, List<HotKey> keys) {}
 
     private List<HotKey> onEach(NodeCommand question, Function<NodeAddress, Part> work) {
@@ -191,7 +195,7 @@ final class HotKeyFinder {
     /** Asks a node how often each of its keys is used. Blocks. Reads database 0, as {@code redis-cli --hotkeys} does. */
     static final class FrequencyScan {
         private static final String AT_ONCE = "500";
-        /** Times as long as the questions took: others have the server for so much of the time. */
+        /** After each batch, the scan pauses this many times as long as the batch took, to leave the server time for other clients. */
         private static final int REST = 4;
 
         private final ClusterGateway gateway;
@@ -203,7 +207,7 @@ final class HotKeyFinder {
             this.node = node;
         }
 
-        /** Returns the last answer, which is an error if the node did not let us look at all keys. */
+        /** Scans the keys. Returns the last reply, which is an error if the node refused the scan. */
         NodeReply run(BooleanSupplier isStopped) {
             String cursor = "0";
             NodeReply answer;
@@ -227,7 +231,7 @@ final class HotKeyFinder {
             List<NodeReply> frequencies =
                     gateway.sendAll(node, questions).toCompletableFuture().join();
             for (int i = 0; i < frequencies.size(); i++) {
-                // keys that are gone meanwhile have none
+                // keys that were deleted meanwhile have no frequency
                 if (frequencies.get(i) instanceof NodeReply.Int frequency) {
                     most.add(HotKey.of(node, questions.get(i).text(2), frequency.value()));
                     if (most.size() > HotKeys.MAX) {

@@ -74,7 +74,7 @@ public final class Inspector {
     private volatile int nodes;
 
     /**
-     * @param watcher whose addresses are reachable ones; not closed by this
+     * @param watcher a gateway that takes reachable addresses; this class does not close it
      * @param nowMicros the deployment's clock
      */
     public Inspector(ClusterGateway watcher, AddressMap routes, LongSupplier nowMicros) {
@@ -85,13 +85,13 @@ public final class Inspector {
         this.questions = new NodeQueries(watcher, troubles, RequestPace.FREE, this::asking);
     }
 
-    /** Adds what the Sentinels say that watch the masters. */
+    /** Adds the reports of the Sentinels that monitor the masters. */
     public Inspector watchedBy(SentinelReports reports) {
         sentinels = reports;
         return this;
     }
 
-    /** Tells how far the look is, and ends it with a {@link CancellationException} when its result is not wanted any more. */
+    /** Sets a listener for the progress. The survey ends with a {@link CancellationException} when the listener no longer wants its result. */
     public Inspector followedBy(SurveyProgress follower) {
         progress = follower;
         return this;
@@ -105,11 +105,11 @@ public final class Inspector {
     }
 
     /**
-     * Looks at all nodes that can be found.
+     * Surveys all nodes that can be found from the seeds.
      *
      * @param seeds reachable addresses
-     * @param hosts what dies together, as far as it is known
-     * @param measures to be taken of slots
+     * @param hosts the host (failure domain) of each node, as far as it is known
+     * @param measures what to measure per slot
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
@@ -159,7 +159,7 @@ public final class Inspector {
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(trials(answers, facts)));
     }
 
-    /** Whether the servers would obey the Sentinels, and which of them hold no data. */
+    /** Checks whether the servers would accept the Sentinels' commands, and which replicas hold no data. */
     private Map<NodeId, OrderTrial> trials(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
         Map<NodeAddress, OrderTrial> asked = SentinelTrials.ask(
                 watcher, answers.stream().map(NodeObservation::address).toList());
@@ -177,9 +177,9 @@ public final class Inspector {
     }
 
     /**
-     * What one node told besides its view.
+     * What one node reported in addition to its view.
      *
-     * @param held keys of slots in question, and of others if it has more keys than its own slots; empty if it does not tell
+     * @param held key counts of the slots in question, and of other slots if the node has keys outside its own; empty if it does not report them
      */
     private record Details(
             NodeId node,
@@ -273,7 +273,7 @@ public final class Inspector {
                 reply.fields().forEach((name, value) -> value.name().ifPresent(text -> configuration.put(name, text)));
             }
         }
-        // both need the same rights, and each refusal is noted in the server's ACL LOG
+        // only if CONFIG GET worked: ACL USERS needs the same rights, and each refusal goes into the server's ACL LOG
         if (!configuration.isEmpty()) {
             List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).stream()
                     .flatMap(reply -> reply.items().stream())
@@ -296,7 +296,7 @@ public final class Inspector {
         return configuration;
     }
 
-    /** Servers before 7.0 take only one parameter at a time. So do some that only report a newer version. */
+    /** Reads the configuration parameters. Servers before 7.0 accept only one per CONFIG GET, as do some that merely report a newer version. */
     private List<NodeReply> configGet(NodeObservation server) {
         List<String> parameters = Stream.concat(
                         ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
@@ -323,7 +323,7 @@ public final class Inspector {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    /** Slots with other owners in some views than the owners say themselves. */
+    /** Returns the slots that some view assigns to a node which does not claim them itself. */
     private static SlotSet disputed(List<NodeView> views, ClusterTopology merged) {
         Map<NodeId, ClusterNode> known = merged.byId();
         SlotSet disputed = SlotSet.EMPTY;
@@ -353,7 +353,7 @@ public final class Inspector {
                 load(ofOwners, Figures::keys), load(ofOwners, Figures::bytes), load(ofOwners, Figures::traffic));
     }
 
-    /** Empty unless every owner told: a node that seems empty would be given what it has no room for. */
+    /** Combines one figure of all slot owners. Returns empty unless every owner reported it: a node that seems empty would get more than it has room for. */
     private static Optional<SlotLoad> load(List<Figures> all, Function<Figures, Optional<Map<Integer, Long>>> which) {
         long[] perSlot = new long[HashSlot.COUNT];
         for (Figures one : all) {

@@ -26,10 +26,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/**
- * Asks servers that are no members whether they could become some: redis-cli's conditions ({@code redis-cli.c}, clusterManagerNodeIsEmpty).
- * Blocks.
- */
+/** Checks whether servers can join a deployment, with the conditions of redis-cli ({@code redis-cli.c}, clusterManagerNodeIsEmpty). Blocks. */
 public final class JoinCandidates {
     private static final Pattern ARRIVAL = Pattern.compile("\\bladdr=\\[?([0-9a-fA-F.:]+)]?:[0-9]+\\b");
 
@@ -38,8 +35,8 @@ public final class JoinCandidates {
     private final Consumer<AddressMap.Entry> found;
 
     /**
-     * @param watcher whose addresses are reachable ones
-     * @param found told where a server is reached that the cluster will know by another address
+     * @param watcher a gateway that takes reachable addresses
+     * @param found receives the route to a server that the cluster will know by another address
      */
     public JoinCandidates(ClusterGateway watcher, AddressMap routes, Consumer<AddressMap.Entry> found) {
         this.watcher = watcher;
@@ -48,7 +45,7 @@ public final class JoinCandidates {
     }
 
     /**
-     * The nodes of a cluster to be know nothing of each other: each is asked by itself.
+     * Checks each node of a create plan separately, because they do not know each other yet.
      *
      * @throws RefusedException if one is not the empty node that the plan was made for
      */
@@ -63,16 +60,16 @@ public final class JoinCandidates {
         }
     }
 
-    /** The server as a plan needs it that lets it join the others, for the reasons of {@link #ask(NodeAddress, Function)}. */
+    /** Checks a server that is to join the given deployment, which may be a cluster or not. Refuses it like {@link #ask(NodeAddress, Function)}. */
     public EmptyNode ask(ClusterTopology others, NodeAddress address, Function<NodeAddress, String> hostOf) {
         return others.has(Capability.BUS) ? ask(address, hostOf) : askServer(address, hostOf);
     }
 
     /**
-     * A node of a cluster as a plan needs it.
+     * Checks that a server is an empty cluster node, and describes it for a plan.
      *
-     * @param address where it is reached
-     * @param hostOf what dies together with the server at an address of the cluster's network
+     * @param address the address at which it is reachable
+     * @param hostOf maps an address of the cluster's network to its host (failure domain)
      * @throws RefusedException if it does not answer, is no cluster node, knows other nodes, owns slots or holds keys
      */
     public EmptyNode ask(NodeAddress address, Function<NodeAddress, String> hostOf) {
@@ -92,7 +89,7 @@ public final class JoinCandidates {
     }
 
     /**
-     * A node that may have slots and keys, as one that was started with its data, but without its {@code nodes.conf}.
+     * Checks a node that may have slots and keys, such as one that was started with its data but without its {@code nodes.conf}.
      *
      * @throws RefusedException if it does not answer, is no cluster node or knows other nodes
      */
@@ -169,10 +166,7 @@ public final class JoinCandidates {
         return self;
     }
 
-    /**
-     * The address by which the cluster will know the server: what it is told to announce, or else, as a node learns it itself when it meets
-     * others, the one at which connections arrive.
-     */
+    /** Returns the address by which the cluster will know the server: the one it is configured to announce, or else the local address of incoming connections. */
     private NodeAddress announced(NodeAddress address, NodeAddress self) {
         NodeAddress mapped = routes.announced(address);
         if (!mapped.hostAndPort().equals(address.hostAndPort())) {
@@ -190,7 +184,7 @@ public final class JoinCandidates {
                 : Optional.empty();
     }
 
-    /** A loopback address is useless for other nodes, unless all are on this machine. */
+    /** Returns the server's local address of our connection. A loopback address is ignored, unless the server is on this machine. */
     private Optional<String> arrival(NodeAddress address) {
         return reply(address, "CLIENT", "INFO")
                 .text()

@@ -16,13 +16,13 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * The format in which a server sends and takes keys, as it tells itself.
+ * The RDB format in which a server sends and accepts keys, according to its own replies.
  *
  * @param version that it reports
- * @param dumped from the end of a dump; empty before Redis 7.0, and if this user may not ask
+ * @param dumped the format from the trailer of a dump; empty before Redis 7.0, and if this user may not run the command
  */
 public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions> dumped) {
-    /** Changes nothing and reads no key, but its answer ends like that of DUMP. */
+    /** The command that reveals the format. It changes nothing and reads no key, but its reply has the same trailer as that of DUMP. */
     public static final NodeCommand QUESTION = NodeCommand.of("FUNCTION", "DUMP");
 
     /** The format of a server that has not answered. */
@@ -72,13 +72,13 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
         }
     }
 
-    /** What the server has told, or else what its version is known to write. */
+    /** Returns the format that the server reported, or else the one that its version is known to write. */
     public Optional<RdbVersions> known() {
         return dumped.or(() -> version.flatMap(RdbVersions::of));
     }
 
     /**
-     * Whether it is not proven that this server reads what the other one writes. False if one of them tells neither format nor version.
+     * Whether this server may be unable to read what the writer writes. False if one of them reports neither format nor version.
      *
      * @param reads compares the reader's format with the writer's
      */
@@ -90,7 +90,7 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
                 .isPresent();
     }
 
-    /** Such as {@code Redis 8.8.0}, or {@code RDB 14} if the server hides its version. */
+    /** Returns a name for messages, such as {@code Redis 8.8.0}, or {@code RDB 14} if the server hides its version. */
     public String name() {
         return version.map(ReportedVersion::toString)
                 .or(() -> dumped.map(format -> "RDB " + format.written()))

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Finds out what INFO does not show of a master, each by a few questions. Methods that ask the server block. */
+/** Probes a master for conditions that INFO does not show, each with a few commands. Methods that ask the server block. */
 public final class MasterProbes {
     private static final List<String> SLOT_MOVES = List.of("MIGRATION", "MIGRATESLOTS");
 
@@ -38,32 +38,32 @@ public final class MasterProbes {
 
     private static final NodeCommand SETSLOT_DOCS = NodeCommand.of("COMMAND", "DOCS", "cluster|setslot");
 
-    /** A target that is about to succeed has failed less often. */
+    /** Number of retries from which an import counts as stuck. A target that is about to succeed has failed less often. */
     private static final long MIN_ATTEMPTS = 3;
 
-    /** A blocked client whose last command is none of those that wait for data or for replicas. Modules let clients wait for their threads. */
+    /** Matches a paused client in CLIENT LIST: one that is blocked, but not by a command that waits for data, replicas or the threads of a module. */
     static final Pattern PAUSED = Pattern.compile(
             "(?m)^(?=.* flags=\\S*b)(?!.* cmd=(b[lrz]\\w+|xread\\w*|wait\\w*|migrate|debug|module|shutdown|client|\\w+\\.\\w+|(?i:vadd|vsim))\\b).* cmd=\\w");
 
-    /** Servers before 7.0 count all sub-commands of CLIENT as one. */
+    /** Matches INFO commandstats if CLIENT PAUSE may have been run. Servers before 7.0 count all subcommands of CLIENT as one. */
     private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:");
 
-    /** Clients write and delete meanwhile: a difference that is not there in each of them is theirs. */
+    /** Number of samples. Clients write and delete meanwhile, so only a difference that appears in every sample counts. */
     private static final int LOOKS = 3;
 
     private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
     private static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
-    /** While servers move slots by themselves, or delete what they gave away, keys are hidden on purpose. */
+    /** CLUSTER INFO fields that show a running atomic slot migration or its cleanup. During these, keys are hidden on purpose. */
     private static final List<String> AT_WORK =
             List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
 
-    /** So long a refused write shows that a client still tries to write. */
+    /** A refused write counts for this long as a sign that a client still tries to write. */
     private static final double DENIED_SECONDS = 60;
 
     private MasterProbes() {}
 
     /**
-     * How many keys a master counts, but shows in none of its slots ({@link KnownDefect#KEYS_HIDDEN}); 0 also if it does not tell.
+     * Returns how many keys a master counts, but shows in none of its slots ({@link KnownDefect#KEYS_HIDDEN}); 0 also if that is unknown.
      *
      * @param master as it describes itself
      */
@@ -107,7 +107,7 @@ public final class MasterProbes {
         return AT_WORK.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
     }
 
-    /** What keeps this master from taking writes. Most servers do not report a pause, and clients may also wait for data, as with BLPOP. */
+    /** Returns what keeps this master from accepting writes. A pause must be probed: most servers do not report it, and blocked clients may just wait for data (BLPOP). */
     static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master) {
         Set<WriteObstacle> known = master.info().obstacles();
         if (known.contains(WriteObstacle.PAUSED) || known.contains(WriteObstacle.UNTOLD)) {
@@ -124,7 +124,7 @@ public final class MasterProbes {
         return all;
     }
 
-    /** Whether the ACL of a server has refused a command that writes within the last minute. False also if the server does not tell. */
+    /** Whether the ACL of a server has refused a write command within the last minute. False also if the server does not report it. */
     static boolean hasDeniedWrites(NodeQueries questions, NodeAddress node) {
         List<NodeCommand> aboutDenied = questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).stream()
                 .flatMap(reply -> reply.items().stream())
@@ -152,7 +152,7 @@ public final class MasterProbes {
                 .anyMatch(reply -> sign.matcher(reply.text().orElse("")).find());
     }
 
-    /** A pause of writes holds scripts back too, also one that only asks something. */
+    /** Whether a probe script gets no reply in time. A write pause also blocks scripts, even one that only reads. */
     private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
         return questions
                         .askAside(node, AclRights.script("ping"))
@@ -173,8 +173,8 @@ public final class MasterProbes {
     }
 
     /**
-     * Whether a master passes SETSLOT on to its replicas (Valkey 8 and later), so that they know of open slots too. Such a server names a TIMEOUT in the
-     * description of the command. False also if the server does not tell.
+     * Whether a master passes SETSLOT on to its replicas (Valkey 8 and later), so that they know of open slots too. Such a server lists a TIMEOUT in the
+     * documentation of the command. False also if that cannot be read.
      */
     static boolean sharesOpenSlots(NodeQueries questions, NodeAddress master) {
         return questions.ask(master, List.of(SETSLOT_DOCS)).stream().anyMatch(MasterProbes::namesTimeout);
@@ -186,7 +186,7 @@ public final class MasterProbes {
                 : reply.text().filter("TIMEOUT"::equals).isPresent();
     }
 
-    /** The sub-commands of CLUSTER by which a server moves slots itself: MIGRATION (Redis 8.4 and later), MIGRATESLOTS (Valkey 9 and later). */
+    /** Returns the server's CLUSTER subcommands for atomic slot migration: MIGRATION (Redis 8.4 and later), MIGRATESLOTS (Valkey 9 and later). */
     public static Set<String> slotMoveCommands(NodeReply reply) {
         Set<String> known = new TreeSet<>();
         if (reply instanceof NodeReply.Array entries && entries.items().size() == SLOT_MOVES.size()) {

@@ -35,7 +35,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks the nodes for slow commands, clients, latency, configuration and hot keys. Blocks. */
 public final class NodeInvestigator implements Investigator {
-    /** Servers need up to 5 µs to describe a client. */
+    /** Nodes with more clients are not asked for their client list by default, because a server needs up to 5 µs per client. */
     public static final int MAX_CLIENTS = 1_500;
 
     private static final NodeCommand SLOW_LOG = NodeCommand.of("SLOWLOG", "GET", "1000");
@@ -50,13 +50,13 @@ public final class NodeInvestigator implements Investigator {
     private int answered;
 
     /**
-     * How nodes are asked; none of it is closed by this.
+     * The gateway and logins for asking nodes. This class does not close them.
      *
-     * @param secrets tell who the user is
+     * @param secrets give the name of the user
      */
     public record Access(WorkGateway gateway, SecretSupplier secrets) {}
 
-    /** @param nodes by their reachable addresses */
+    /** @param nodes the reachable addresses of the nodes */
     public NodeInvestigator(Access ways, Collection<NodeAddress> nodes) {
         this.ways = ways;
         this.nodes = List.copyOf(nodes);
@@ -194,7 +194,7 @@ public final class NodeInvestigator implements Investigator {
         return all;
     }
 
-    /** The replies of nodes that gave at least one. */
+    /** Sends the commands to the nodes. Returns the replies of the nodes where at least one command succeeded. */
     Map<NodeAddress, List<NodeReply>> ask(Collection<NodeAddress> asked, List<NodeCommand> questions) {
         return useful(questions, replies(asked, questions));
     }

@@ -23,11 +23,11 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Asks nodes many things, a few at a time; a listener hears the result of each question. Where the user may not ask the first one, the others stay
- * unasked: the server notes each refusal in its ACL log, and counts it.
+ * Sends many commands to a node in small batches, and passes each reply to a listener. If the user may not run the first command, the others are not sent, because
+ * the server logs and counts each refusal in its ACL log.
  */
 public final class NodeQueries implements ClusterGateway {
-    /** Few enough that clients of the server hardly wait behind them, and that the poller still finds room at the gateway. */
+    /** Maximum batch size. It is small, so that clients of the server hardly wait, and the gateway's queue still has room for the poller. */
     private static final int AT_ONCE = 128;
 
     private final ClusterGateway gateway;
@@ -35,15 +35,15 @@ public final class NodeQueries implements ClusterGateway {
     private final RequestPace pace;
     private final IntConsumer asking;
 
-    /** @param gateway is not closed by this */
+    /** @param gateway not closed by this class */
     NodeQueries(ClusterGateway gateway, ExchangeListener listener) {
         this(gateway, listener, RequestPace.FREE, questions -> {});
     }
 
     /**
-     * Makes queries that never leave faster than a pace.
+     * Creates rate-limited queries.
      *
-     * @param asking hears how many questions leave next, and may end the work by an exception
+     * @param asking receives the size of each batch before it is sent, and may abort the work with an exception
      */
     NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer asking) {
         this.gateway = gateway;
@@ -63,7 +63,7 @@ public final class NodeQueries implements ClusterGateway {
         return results;
     }
 
-    /** Blocks. The replies in order; fewer than questions if the node falls silent meanwhile, or this user may not ask. */
+    /** Sends the commands and blocks. Returns the replies in order; there are fewer if the node stops answering, or denies a command to this user. */
     List<NodeReply> ask(NodeAddress node, List<NodeCommand> questions) {
         return inGroups(questions, group -> {
             List<CompletableFuture<NodeReply>> underWay = group.stream()
@@ -73,12 +73,16 @@ public final class NodeQueries implements ClusterGateway {
         });
     }
 
-    /** Asks a node in a database other than the first, and blocks. Each group of questions leaves in one piece. */
+    /** Sends the commands in the given database, and blocks. Each batch is sent in one write. */
     List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
         return inGroups(questions, group -> sendAll(node, database, group).toCompletableFuture().join().stream());
     }
 
-    /** @param answers to a group; none is asked for after one that did not come */
+    /**
+     * Sends the commands in batches, and stops at the first missing reply or denied command.
+     *
+     * @param answers sends a batch and returns its replies
+     */
     private List<NodeReply> inGroups(
             List<NodeCommand> questions, Function<List<NodeCommand>, Stream<NodeReply>> answers) {
         List<NodeReply> replies = new ArrayList<>();
@@ -139,9 +143,9 @@ public final class NodeQueries implements ClusterGateway {
         // the connections belong to the session
     }
 
-    /** Keeps questions to servers at a pace: after a question, the caller waits until the time of the questions has passed. For one thread. */
+    /** A rate limiter for commands to servers: before each batch, the caller waits until the previous one has used up its time. Not thread-safe. */
     public static final class RequestPace {
-        /** As fast as the answers come. */
+        /** No limit. */
         static final RequestPace FREE = new RequestPace(0, Integer.MAX_VALUE, () -> 0, nanos -> {});
 
         private final long nanosEach;
@@ -158,9 +162,9 @@ public final class NodeQueries implements ClusterGateway {
         }
 
         /**
-         * @param atOnce most questions that leave together
-         * @param nowNanos a clock that never goes back
-         * @param sleep waits for so many nanoseconds
+         * @param atOnce maximum number of commands per batch
+         * @param nowNanos a monotonic clock
+         * @param sleep waits for the given nanoseconds
          */
         static RequestPace of(int perSecond, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
             return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, atOnce, nowNanos, sleep);
@@ -174,7 +178,7 @@ public final class NodeQueries implements ClusterGateway {
             return atOnce;
         }
 
-        /** Returns when so many questions may leave. */
+        /** Blocks until this number of commands may be sent. */
         public void await(int questions) {
             if (nanosEach == 0) {
                 return;

@@ -25,14 +25,14 @@ public final class NodeTroubles implements ExchangeListener {
         this.nowMicros = nowMicros;
     }
 
-    /** In order of address. */
+    /** Returns the current troubles, sorted by address. */
     public List<Trouble> now() {
         return troubles.values().stream()
                 .sorted(Comparator.comparing(Trouble::node, NodeAddress.BY_HOST_AND_PORT))
                 .toList();
     }
 
-    /** Those that speak RESP, whether they let this user in or not: a Sentinel may be among them. */
+    /** Returns the nodes that speak RESP, even if they refuse this user's login: a Sentinel may be among them. */
     public List<NodeAddress> speaking(List<NodeAddress> nodes) {
         return nodes.stream()
                 .filter(node -> {
@@ -42,7 +42,7 @@ public final class NodeTroubles implements ExchangeListener {
                 .toList();
     }
 
-    /** Why one of these does not let this user in; empty if all do, or none can be reached. */
+    /** Returns the first login trouble of these nodes; empty if all accept the login, or none can be reached. */
     public Optional<Trouble> ofLogin(List<NodeAddress> nodes) {
         return nodes.stream()
                 .map(node -> troubles.get(node.withoutBus()))
@@ -65,7 +65,7 @@ public final class NodeTroubles implements ExchangeListener {
         }
     }
 
-    /** While Redis loads its data, it answers INFO and a few others; for clients it is not back before it answers CLUSTER, too. */
+    /** Clears the trouble of a node that has replied. A loading node also answers INFO and a few others, so it counts as back only when it answers CLUSTER. */
     private void answers(NodeAddress node, Exchange exchange) {
         Trouble known = troubles.get(node);
         boolean isLoading = known != null

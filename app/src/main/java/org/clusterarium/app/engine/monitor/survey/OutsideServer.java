@@ -12,14 +12,14 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks a server that is no member what there is to be brought into the cluster. Blocks. */
+/** Counts the keys of a server outside the cluster, before they are imported. Blocks. */
 public final class OutsideServer {
     private OutsideServer() {}
 
     /**
-     * Counts the keys of each database of a server that has a login of its own. The gateway keeps the login if it was right.
+     * Counts the keys of each database of a server that has its own login. The gateway keeps the login if it was right.
      *
-     * @param login empty for a server that asks for none
+     * @param login empty for a server that needs no login
      */
     public static SortedMap<Integer, Long> databases(
             WorkGateway gateway, NodeAddress server, Optional<NodeSecret> login) {
@@ -33,10 +33,10 @@ public final class OutsideServer {
     }
 
     /**
-     * How many keys each database has; those without keys are left out.
+     * Returns the number of keys in each database; empty databases are left out.
      *
-     * @param watcher whose addresses are reachable ones
-     * @throws RefusedException if the server does not answer, or does not tell
+     * @param watcher a gateway that takes reachable addresses
+     * @throws RefusedException if the server does not answer, or refuses INFO
      */
     public static SortedMap<Integer, Long> databases(ClusterGateway watcher, NodeAddress server) {
         NodeReply told = watcher.ask(server, NodeCommand.of("INFO"));

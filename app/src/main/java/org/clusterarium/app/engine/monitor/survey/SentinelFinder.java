@@ -21,15 +21,15 @@ import org.clusterarium.model.deployment.SentinelChannels;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Finds the Sentinels that watch a server by the traces that they leave there: their connections carry their names ({@code sentinel.c}, sentinelSetClientName),
- * and every two seconds each publishes where it is. Blocks.
+ * Finds the Sentinels that monitor a server. Their connections have recognizable client names ({@code sentinel.c}, sentinelSetClientName), and each publishes a
+ * hello message with its address every two seconds. Blocks.
  */
 public final class SentinelFinder {
     /** Where Sentinels listen unless they are told otherwise. */
     public static final int DEFAULT_PORT = 26_379;
 
     private static final long HELLO_MILLIS = 3_000;
-    /** Servers at which greetings are waited for. */
+    /** Maximum number of servers on which to listen for hello messages. */
     private static final int MAX_HEARD = 2;
 
     private static final int MAX_PORT = 65_535;
@@ -46,9 +46,9 @@ public final class SentinelFinder {
     }
 
     /**
-     * Where the Sentinels of a deployment are; none if no server has met one.
+     * Returns the addresses of the Sentinels of a deployment; none if no server knows one.
      *
-     * @param servers where they are reached
+     * @param servers the reachable addresses of the servers
      */
     public List<NodeAddress> at(Collection<NodeAddress> servers) {
         Map<String, String> hosts = new LinkedHashMap<>();
@@ -65,14 +65,14 @@ public final class SentinelFinder {
             hosts.putAll(connected);
             expected = Math.max(
                     Math.max(expected, hosts.size()), subscriptions(reply.text().orElse("")));
-            // where CLIENT was renamed, Sentinels can still be heard
+            // if CLIENT was renamed, the hello messages can still be received
             boolean isRenamed = reply instanceof NodeReply.Error refused
                     && refused.message().startsWith("ERR unknown command");
             if (!connected.isEmpty() || isRenamed) {
                 listen(server, expected, greeted);
                 heard++;
             }
-            // where writes are paused or refused, greetings are too: then they are heard at another server
+            // a server that pauses or refuses writes blocks hello messages too; then listen on another server
             if (heard == MAX_HEARD || heard > 0 && greeted.size() >= expected) {
                 break;
             }
@@ -80,7 +80,7 @@ public final class SentinelFinder {
         return found(hosts, greeted);
     }
 
-    /** Hosts of the Sentinels among the clients of a server, by the beginning of their ids, as CLIENT LIST tells them. */
+    /** Returns the hosts of the Sentinels in the output of CLIENT LIST, by the first eight characters of their ids. */
     public static Map<String, String> hosts(String clients) {
         Map<String, String> hosts = new LinkedHashMap<>();
         Matcher found = SENTINEL.matcher(clients);
@@ -90,12 +90,15 @@ public final class SentinelFinder {
         return hosts;
     }
 
-    /** A Sentinel subscribes once for each name under which it watches the server. Sentinels with the same id count apart. */
+    /**
+     * Counts the Sentinel subscriptions in CLIENT LIST. A Sentinel has one for each name under which it monitors the server; Sentinels with the same id count
+     * separately.
+     */
     static int subscriptions(String clients) {
         return (int) SUBSCRIPTION.matcher(clients).results().count();
     }
 
-    /** Waits until each has greeted. */
+    /** Collects hello messages until the expected number of Sentinels has sent one, or the time is over. */
     private void listen(NodeAddress server, int expected, Set<Hello> greeted) {
         CountDownLatch missing = new CountDownLatch(Math.max(1, expected - greeted.size()));
         Optional<Subscription> subscription = gateway.subscribe(
@@ -113,7 +116,7 @@ public final class SentinelFinder {
         }
     }
 
-    /** The addresses of the Sentinels. The default port is a guess for those that are not heard, because this user may not subscribe. */
+    /** Returns the addresses of the Sentinels. The default port is assumed for those without a hello message, for example if this user may not subscribe. */
     private List<NodeAddress> found(Map<String, String> hosts, Set<Hello> hellos) {
         List<NodeAddress> greeted = hellos.stream().map(Hello::address).toList();
         Set<NodeAddress> connected = new LinkedHashSet<>();
@@ -127,7 +130,8 @@ public final class SentinelFinder {
                 connected.add(address);
             }
         });
-        // every client can call itself a Sentinel, and greet in the name of any address if it may publish
+        // these are only guesses: any client can name itself a Sentinel, and publish a hello message with any address
+        // if it may publish
         gateway.forPolling().guessed(greeted, false);
         gateway.forPolling().guessed(connected, false);
         Set<NodeAddress> found = new LinkedHashSet<>(connected);
@@ -137,7 +141,7 @@ public final class SentinelFinder {
 
     private record Hello(String id, NodeAddress address, String master) {}
 
-    /** {@code ip,port,id,epoch,name,…}. */
+    /** Parses a hello message: {@code ip,port,id,epoch,name,…}. */
     private static Optional<Hello> hello(String message) {
         String[] fields = message.split(",");
         boolean isHello = fields.length >= 8 && fields[1].matches("[1-9][0-9]{0,4}") && fields[2].length() >= 8;

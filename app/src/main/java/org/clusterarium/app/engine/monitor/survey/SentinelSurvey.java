@@ -39,18 +39,18 @@ public final class SentinelSurvey {
     private final Supplier<AddressMap> routes;
     private final Optional<NodeSecret> login;
     private final SentinelReader reader;
-    /** Asked without the login of the servers. */
+    /** Addresses that are asked without the login of the servers. */
     private final Set<String> known = Collections.synchronizedSet(new LinkedHashSet<>());
-    /** Have answered as Sentinels. */
+    /** Addresses that have answered as Sentinels. */
     private final Set<String> proven = Collections.synchronizedSet(new LinkedHashSet<>());
-    /** When they refused the login. */
+    /** The time at which each address last refused the login. */
     private final Map<String, Long> refused = new ConcurrentHashMap<>();
 
     private final LongSupplier nowMicros;
 
     /**
-     * @param routes where Sentinels are reached that announce another address
-     * @param login of the Sentinels; empty to try that of the servers, and then none
+     * @param routes maps the announced addresses of Sentinels to reachable ones
+     * @param login of the Sentinels that require one; empty to use that of the servers
      * @param nowMicros the deployment's clock
      */
     public SentinelSurvey(
@@ -63,10 +63,10 @@ public final class SentinelSurvey {
     }
 
     /**
-     * Asks the known ones again, and those that they know.
+     * Asks the known Sentinels again, and then those that they list.
      *
-     * @param first addresses to ask besides; servers that are no Sentinels are left out
-     * @param before the reports of the last time, for those that have fallen silent
+     * @param first further addresses to ask; servers that are not Sentinels are left out
+     * @param before the previous reports, used for Sentinels that no longer answer
      */
     public SentinelReports of(Collection<NodeAddress> first, SentinelReports before) {
         Map<String, SentinelReport> reports = new TreeMap<>();
@@ -103,10 +103,10 @@ public final class SentinelSurvey {
     }
 
     /**
-     * Finds the Sentinels by their traces at these servers, and asks them. They count even if none of them answers here.
+     * Finds the Sentinels that are connected to these servers, and asks them. They are returned even if none of them answers.
      *
-     * @param servers where they are reached
-     * @return {@code before} if no server has met a Sentinel
+     * @param servers the reachable addresses of the servers
+     * @return {@code before} if no server knows a Sentinel
      */
     public SentinelReports around(Collection<NodeAddress> servers, SentinelReports before) {
         List<NodeAddress> found = new SentinelFinder(gateway).at(servers);
@@ -119,9 +119,9 @@ public final class SentinelSurvey {
     }
 
     /**
-     * Where the Sentinels of these servers are, if more are connected there than are known; otherwise nothing. Sentinels with the same id never list each other.
+     * Returns the addresses of the Sentinels of servers that have more of them connected than are known. Sentinels with the same id never list each other.
      *
-     * @param servers where they are reached
+     * @param servers the reachable addresses of the servers
      */
     public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
         Map<NodeAddress, Integer> connected = NodeQueries.each(
@@ -164,7 +164,7 @@ public final class SentinelSurvey {
         return NodeId.isValid(text) ? Optional.of(new NodeId(text)) : Optional.empty();
     }
 
-    /** Empty if there is no answer, or no Sentinel. */
+    /** Reads the report of one Sentinel. The result is empty if there is no reply, or the server is not a Sentinel. */
     private CompletionStage<Optional<SentinelReport>> read(NodeAddress address) {
         NodeAddress way = routes.get().reachable(address).withoutBus();
         return ask(way).thenCompose(replies -> reader.report(address, way, replies))
@@ -175,7 +175,7 @@ public final class SentinelSurvey {
                 .exceptionally(nonsense -> Optional.empty());
     }
 
-    /** First without a login: most Sentinels have no password where the servers have one, and then they must not get it. */
+    /** Asks without a login first: most Sentinels have no password even if the servers have one, and then they must not receive it. */
     private CompletionStage<List<NodeReply>> ask(NodeAddress way) {
         Long since = refused.get(way.hostAndPort());
         if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {

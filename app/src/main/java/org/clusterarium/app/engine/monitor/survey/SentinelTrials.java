@@ -17,17 +17,18 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.OrderTrial;
 
 /**
- * Asks servers whether they would obey the Sentinels that are connected to them. ACL DRYRUN tells since 7.0, COMMAND INFO always; neither changes anything.
+ * Checks whether servers would accept the commands of the Sentinels that are connected to them. It uses ACL DRYRUN (since 7.0) and COMMAND INFO; neither changes
+ * anything.
  */
 public final class SentinelTrials {
-    /** What a Sentinel sends to a server that it watches, and in one transaction to one that takes over or follows. */
+    /** The commands that a Sentinel sends to a monitored server, and in the transaction that promotes or reconfigures a server. */
     public static final List<String> FAILOVER = List.of(
             "ping", "info", "publish", "subscribe", "multi", "slaveof", "config|rewrite", "client|kill", "exec");
 
     /** What SENTINEL FAILOVER … COORDINATED sends to the old master besides (Valkey 9.1). */
     public static final List<String> COORDINATION = List.of("client|pause", "client|unpause", "failover");
 
-    /** Without PUBLISH and SUBSCRIBE Sentinels do not find each other. All other commands are seen to work, or are missed at once. */
+    /** Commands that must exist on the server. Without PUBLISH and SUBSCRIBE, Sentinels do not find each other. A lack of any unlisted command shows at once. */
     private static final List<String> NEEDED =
             List.of("CLIENT", "CONFIG", "EXEC", "MULTI", "PUBLISH", "SLAVEOF", "SUBSCRIBE");
 
@@ -40,15 +41,15 @@ public final class SentinelTrials {
 
     private SentinelTrials() {}
 
-    /** Asks all servers beside each other. Blocks. */
+    /** Checks all servers in parallel. Blocks. */
     public static Map<NodeAddress, OrderTrial> ask(ClusterGateway gateway, List<NodeAddress> servers) {
         return NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER));
     }
 
     /**
-     * Asks one server. Where it does not tell, nothing is held against it.
+     * Checks one server. If it does not report something, that counts as fine.
      *
-     * @param rights in the words of ACL rules
+     * @param rights command names as in ACL rules
      */
     public static CompletionStage<OrderTrial> ask(ClusterGateway gateway, NodeAddress server, List<String> rights) {
         return gateway.sendAll(server, QUESTIONS)
@@ -75,7 +76,7 @@ public final class SentinelTrials {
         return missing;
     }
 
-    /** The server notes each question that this user may not ask, so one is enough to find that out. */
+    /** Returns the rights that the user lacks. Tries one ACL DRYRUN first, because the server logs each one that it denies. */
     private static CompletionStage<Set<String>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
         List<NodeCommand> questions =

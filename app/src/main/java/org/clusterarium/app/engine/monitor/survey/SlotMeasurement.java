@@ -31,16 +31,16 @@ import org.clusterarium.model.watch.GrowthRate;
  * for the memory of a few keys of each slot. Blocks.
  */
 final class SlotMeasurement {
-    /** Slots of one node of which keys are looked at; the others count as the average of those. */
+    /** Maximum number of slots per node whose keys are sampled. The other slots are estimated from their average. */
     private static final int SAMPLED_SLOTS = 512;
 
     private static final int SAMPLED_KEYS_PER_SLOT = 3;
-    /** Where there are no more, all keys are looked at: one big key can weigh more than all others together. */
+    /** Up to this average number of keys per slot, all keys are measured, because one big key can outweigh all others together. */
     private static final long FEW_KEYS_PER_SLOT = 4;
-    /** A slot that seems to weigh so many times as much as others is looked at key by key: a sampled big key would count for all beside it. */
+    /** A slot whose estimate exceeds the median by this factor is measured key by key. Otherwise one sampled big key would count for all its keys. */
     private static final int STANDS_OUT = 10;
 
-    /** The most keys of a slot that are sampled; observing permits no more. */
+    /** Maximum number of keys sampled per slot; observe mode permits no more. */
     private static final long MAX_SAMPLED_KEYS = 1_000;
 
     private final NodeQueries questions;
@@ -54,11 +54,11 @@ final class SlotMeasurement {
     }
 
     /**
-     * Figures by slot.
+     * The measured values by slot.
      *
-     * @param keys empty if they were not asked for, or the node did not tell
-     * @param bytes as keys; an estimate unless the server keeps account
-     * @param traffic in bytes per second; as keys, and only servers that keep account tell
+     * @param keys key counts; empty if they were not requested, or the node did not report them
+     * @param bytes memory, empty in the same cases; an estimate unless the server has slot statistics
+     * @param traffic bytes per second, empty in the same cases; only servers with slot statistics report it
      */
     record Figures(
             Optional<Map<Integer, Long>> keys,
@@ -68,8 +68,10 @@ final class SlotMeasurement {
     }
 
     /**
-     * @param sample for traffic
-     * @throws RefusedException if traffic is asked for, and the server counts far more for its slots than it has
+     * Measures the slots.
+     *
+     * @param sample measures the traffic
+     * @throws RefusedException if traffic is requested, and the server's slot statistics far exceed its real traffic
      */
     Figures take(Set<Measure> measures, TrafficSample sample) {
         boolean holds = measures.contains(Measure.KEYS) || measures.contains(Measure.BYTES);
@@ -96,22 +98,22 @@ final class SlotMeasurement {
                 .orElseGet(NodeReply.Nil::new));
     }
 
-    /** What the server keeps account of; empty if it does not know the command or may not be asked. */
+    /** Returns the result of CLUSTER SLOT-STATS; empty if the server does not know or denies the command. */
     Optional<SlotStats> stats() {
         return questions.ask(node, List.of(SlotStats.question(slots))).stream()
                 .findFirst()
                 .flatMap(SlotStats::of);
     }
 
-    /** Bytes of each slot since the server counts. */
+    /** Returns the cumulative network bytes of each slot. */
     Optional<Map<Integer, Long>> trafficSums(SlotStats stats) {
         return perSlot(stats::traffic);
     }
 
     /**
-     * What slots hold; no traffic, for which one look is not enough.
+     * Measures the keys and memory of the slots. Traffic is left out, because it needs two samples.
      *
-     * @param stats as {@link #stats()} told
+     * @param stats the result of {@link #stats()}
      */
     Figures take(Set<Measure> measures, Optional<SlotStats> stats) {
         Optional<Map<Integer, Long>> keys =
@@ -122,7 +124,7 @@ final class SlotMeasurement {
         return new Figures(keys, bytes, Optional.empty());
     }
 
-    /** How many keys of each slot lie on the node, with any owner of the slot; empty if it did not tell all. */
+    /** Counts the node's keys in each slot, regardless of which node owns the slot. Returns empty unless the node reports all counts. */
     Optional<Map<Integer, Long>> count(SlotSet wanted) {
         Map<Integer, Long> counts = new TreeMap<>();
         for (int database : databases()) {
@@ -143,7 +145,7 @@ final class SlotMeasurement {
         return Optional.of(counts);
     }
 
-    /** Those with keys, at least one: the server counts the keys of the one that is chosen. */
+    /** Returns the databases that have keys, or database 0. The server counts the keys of a slot only in the selected database. */
     private Set<Integer> databases() {
         Set<Integer> filled = questions.ask(node, List.of(NodeCommand.of("INFO", "keyspace"))).stream()
                 .flatMap(reply -> reply.text().stream())
@@ -236,9 +238,9 @@ final class SlotMeasurement {
         return perKey;
     }
 
-    /** Looks twice at what servers have summed up since their start, and tells what was added in between. Blocks meanwhile. */
+    /** Reads cumulative counters twice and computes the rate from the difference. Blocks in between. */
     static final class TrafficSample {
-        /** Long enough for many requests, short enough to wait for. */
+        /** Time between the two readings: long enough for many requests, short enough to wait for. */
         static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
         static final TrafficSample LIVE = new TrafficSample(System::nanoTime, LockSupport::parkNanos);
@@ -256,10 +258,10 @@ final class SlotMeasurement {
         }
 
         /**
-         * Bytes per second by slot.
+         * Returns the bytes per second of each slot.
          *
-         * @param look tells the sums by slot, of all slots
-         * @return empty if a look told nothing, or a sum was counted anew meanwhile
+         * @param look reads the cumulative bytes of all slots
+         * @return empty if a reading failed, or a counter was reset meanwhile
          */
         Optional<Map<Integer, Long>> take(Supplier<Optional<Map<Integer, Long>>> look) {
             Optional<Map<Integer, Long>> before = look.get();

@@ -128,7 +128,7 @@ final class SlotRound {
         return troubles.denied().contains(command);
     }
 
-    /** The newest figure of every slot by one measure, written down as it comes. Traffic is told as a sum since the server counts; kept is its rate. */
+    /** The newest value of one measure for every slot, updated as replies arrive. Servers report traffic as a cumulative sum; the board stores its rate. */
     static final class SlotBoard {
         private final Measure measure;
         private final long[] values = new long[HashSlot.COUNT];
@@ -159,7 +159,11 @@ final class SlotRound {
             return told;
         }
 
-        /** @param sampled whether the figures follow from samples */
+        /**
+         * Stores new values.
+         *
+         * @param sampled whether the values are estimates from samples
+         */
         synchronized void write(Map<Integer, Long> figures, long nowMicros, boolean sampled) {
             figures.forEach((slot, figure) -> {
                 if (measure == Measure.TRAFFIC) {

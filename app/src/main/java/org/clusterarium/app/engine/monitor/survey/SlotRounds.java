@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Walks over all slots again and again while a view shows them. Costs each master at most {@link #PER_MASTER} cheap commands per second, of
- * which at most {@link #AT_ONCE} leave together, and nothing when no view shows them.
+ * Measures all slots repeatedly while a view shows them, and otherwise not at all. Each master gets at most {@link #PER_MASTER} cheap commands per second, in
+ * batches of at most {@link #AT_ONCE}.
  */
 public final class SlotRounds implements SlotGauge, AutoCloseable {
     /** Commands per second and master: about a hundredth of what one redis-server answers without a pipeline. */
@@ -56,9 +56,9 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     private boolean walking;
 
     /**
-     * @param watcher whose addresses are reachable ones; not closed by this
-     * @param topology as of now
-     * @param reachable where a node is asked, from its id and what it announces
+     * @param watcher a gateway that takes reachable addresses; this class does not close it
+     * @param topology supplies the current topology
+     * @param reachable maps a node's id and announced address to the address at which it is asked
      * @param nowMicros the deployment's clock
      */
     public SlotRounds(

@@ -10,13 +10,13 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) tells of the slots of one master. Which figures it has depends on
- * {@code cluster-slot-stats-enabled}; {@code key-count} is always there.
+ * The reply of CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) for the slots of one master. Which figures it has depends on {@code cluster-slot-stats-enabled};
+ * {@code key-count} is always there.
  *
  * @param bySlot figures by name
  */
 record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
-    /** Asks for the range in which these slots lie, of which a server tells what it owns; there must be one. */
+    /** Returns the command for the range that spans these slots, which must not be empty. The server reports only the slots that it owns. */
     static NodeCommand question(SlotSet slots) {
         return NodeCommand.of(
                 "CLUSTER",
@@ -26,7 +26,7 @@ record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
                 slots.ranges().getLast().last());
     }
 
-    /** Empty for errors, as of servers that do not know the command, and for what is no such answer. */
+    /** Parses the reply. Returns empty for a malformed reply or an error, for example from a server that does not know the command. */
     static Optional<SlotStats> of(NodeReply reply) {
         if (!(reply instanceof NodeReply.Array all)) {
             return Optional.empty();
@@ -55,7 +55,7 @@ record SlotStats(Map<Integer, Map<String, NodeReply>> bySlot) {
         return figure(slot, "memory-bytes");
     }
 
-    /** Bytes received and sent for the slot since the server counts. */
+    /** Returns the cumulative bytes received and sent for the slot. */
     OptionalLong traffic(int slot) {
         OptionalLong in = figure(slot, "network-bytes-in");
         OptionalLong out = figure(slot, "network-bytes-out");

@@ -38,7 +38,7 @@ public final class Survey {
     private final AddressMap routes;
     private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
 
-    /** @param gateway whose addresses are reachable ones */
+    /** @param gateway a gateway that takes reachable addresses */
     public Survey(ClusterGateway gateway, AddressMap routes) {
         this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
         this.routes = routes;
@@ -76,18 +76,18 @@ public final class Survey {
     }
 
     /**
-     * One look at a deployment whose nodes may announce addresses of another network (containers, NAT).
+     * A survey of a deployment whose nodes may announce addresses of another network (containers, NAT).
      *
      * @param answers of all nodes that gave one, the seeds' first
-     * @param routes where each of them is reached
-     * @param guessed the part of the routes that the user had not named: found near the seeds by node ids
+     * @param routes the reachable address of each node
+     * @param guessed the routes that the user had not named, found near the seeds by node id
      */
     public record MappedSurvey(List<NodeObservation> answers, AddressMap routes, AddressMap guessed) {
         /**
-         * Blocks. Only where no node at all is found at the address that it announces, members are looked for near the seeds: elsewhere a
-         * node that does not answer is dead, and its neighbours are not to be bothered.
+         * Surveys the deployment, and blocks. Searches near the seeds only if no node is found at its announced address. Otherwise a silent node is dead, and
+         * neighbouring ports must not be probed.
          *
-         * @param watcher whose addresses are reachable ones
+         * @param watcher a gateway that takes reachable addresses
          */
         public static MappedSurvey of(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given) {
             List<NodeObservation> answers = look(watcher, seeds, given);
@@ -118,9 +118,9 @@ public final class Survey {
         }
 
         /**
-         * Where some nodes say that they are, although they were found elsewhere, and others were found where they say. Clients are sent there.
+         * Returns the announced addresses of nodes that were found elsewhere, although other nodes were found at theirs. Clients are redirected to these addresses.
          *
-         * @param given where the user knows that nodes are reached
+         * @param given the address map that the user has configured
          */
         public List<NodeAddress> unvisited(AddressMap given) {
             NodeLocations found = NodeLocations.of(answers);
@@ -133,7 +133,7 @@ public final class Survey {
             return unvisited;
         }
 
-        /** Troubles without those of places where no server is expected: only seeds, and members at the addresses that lead to them, count. */
+        /** Keeps only the troubles of addresses where a server is expected: the seeds, and the reachable addresses of members. */
         public List<Trouble> missed(List<Trouble> troubles, List<NodeAddress> seeds) {
             Set<String> expected = places(seeds);
             return troubles.stream()
@@ -150,9 +150,9 @@ public final class Survey {
     }
 
     /**
-     * The context for readers of servers on the network: host names are looked up, and failures are logged.
+     * The context for readers of servers on the network: host names are resolved, and failures are logged.
      *
-     * @param names what a node that is no member of a cluster calls the address it was asked at
+     * @param names maps a reachable address to the announced one, for servers outside a cluster
      */
     public record ReaderContext(UnaryOperator<NodeAddress> names) implements NodeReader.Context {
         @Override
@@ -184,7 +184,7 @@ public final class Survey {
             log().debug("{} could not be read: {}", node.hostAndPort(), failure.getMessage());
         }
 
-        /** Only when there is something to say: what logs is loaded longer than a look at a small cluster takes. */
+        /** Gets the logger only when needed, because loading the logging library takes longer than a survey of a small cluster. */
         private static Logger log() {
             return LoggerFactory.getLogger(NodeReader.class);
         }

@@ -1,6 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
-/** The time by which servers on the network are watched. */
+/** The real-time clock for watching servers on the network. */
 public final class WallClock {
     private WallClock() {}
 

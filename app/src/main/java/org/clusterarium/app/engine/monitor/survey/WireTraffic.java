@@ -6,15 +6,15 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 
 /**
- * What a server has really received and sent. Its figures for slots and keys can be a hundred times as high: they count what scripts read, and in a
+ * The total network bytes of a server, used to check its figures for slots and keys. Those can be a hundred times too high. They count what scripts read, and in a
  * transaction each reply again with all later ones (findings/slot-stats-overlook-the-busiest-slot.sh, findings/hot-keys-rank-a-counter-above-the-pages.sh).
  *
- * @param bytes since it counts; empty if it does not tell
+ * @param bytes cumulative bytes received and sent; empty if the server does not report them
  */
 record WireTraffic(OptionalLong bytes) {
     static final NodeCommand QUESTION = NodeCommand.of("INFO", "stats");
 
-    /** Both figures are not taken at the same moment, so they may differ that much. */
+    /** The two figures are not read at the same moment, so they may differ by this factor. */
     private static final long TOLERATED_FACTOR = 2;
 
     static WireTraffic of(NodeReply reply) {
@@ -25,9 +25,9 @@ record WireTraffic(OptionalLong bytes) {
     }
 
     /**
-     * How many times too high a figure is; empty if it may be right.
+     * Returns by which factor a figure is too high; empty if it may be right.
      *
-     * @param countedBytes what the server has counted for slots or keys between this look and the later one
+     * @param countedBytes what the server has counted for slots or keys between this reading and the later one
      */
     OptionalLong overstatement(WireTraffic later, long countedBytes) {
         long real = bytes.isPresent() ? later.bytes.orElse(0) - bytes.getAsLong() : 0;

@@ -82,16 +82,16 @@ public final class BackupFiles {
         });
     }
 
-    /** From now on the folder has data of two backups. Until the new one is whole, neither may be restored. */
+    /** Renames the old {@code nodes.json}. The folder now mixes two backups, and neither may be restored until the new one is complete. */
     private void retire() throws IOException {
         try {
             BusyFiles.move(folder.resolve(NODES), folder.resolve(FORMER_NODES));
         } catch (NoSuchFileException done) {
-            // by the first shard, or there was no backup
+            // already renamed for the first shard, or there was no backup
         }
     }
 
-    /** Ends the backup: files of the one that it replaces go, which otherwise stay behind when another node has become master meanwhile. */
+    /** Completes the backup: writes {@code nodes.json} and deletes the replaced backup's files, which would stay behind after a change of master. */
     public void save(ClusterTopology topology) throws IOException {
         for (Path stale : replaced()) {
             BusyFiles.delete(stale);
@@ -101,7 +101,7 @@ public final class BackupFiles {
         BusyFiles.delete(folder.resolve(FORMER_NODES));
     }
 
-    /** Data of nodes that the earlier backup names, and that are not newer than it. */
+    /** The RDB files of the earlier backup: those of the nodes it names that are not newer than its description. */
     private List<Path> replaced() throws IOException {
         Path before = folder.resolve(FORMER_NODES);
         if (!Files.exists(before)) {
@@ -138,7 +138,7 @@ public final class BackupFiles {
     public record Shard(Path file, SlotSet slots) {}
 
     /**
-     * What there is to restore. A failover while the backup was made leaves a file with the id of the former master.
+     * The shards to restore, each with its file. A failover while the backup was made leaves a file with the id of the former master.
      *
      * @throws RefusedException if the data of a shard are missing, or the folder has append-only files
      */

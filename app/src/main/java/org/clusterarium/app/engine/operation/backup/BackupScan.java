@@ -45,7 +45,7 @@ public final class BackupScan {
     public record Result(BackupContent content, long expired) {}
 
     /**
-     * Blocks.
+     * Scans all files of the backup in a folder. Blocks.
      *
      * @throws RefusedException if a file is missing, damaged, or not readable for this program
      */
@@ -65,7 +65,7 @@ public final class BackupScan {
     }
 
     /**
-     * Reads a file that a backup has just written, as a restore would. Blocks.
+     * Verifies a file that a backup has just written by reading it as a restore would. Blocks.
      *
      * @return unverified if the file is sound, but a restore would not bring back all its keys
      * @throws RefusedException if the file is damaged
@@ -116,10 +116,10 @@ public final class BackupScan {
         databases = Math.max(databases, shard.databases);
     }
 
-    /** One file; plain numbers, for there are millions of keys. */
+    /** The totals of one file. Uses primitive counters, because there are millions of keys. */
     private static final class Shard {
         private static final int MAX_VERSIONS = 256;
-        /** The memory that a key and its value need beside their bytes; for files that do not tell the memory. */
+        /** Estimated memory overhead per key in bytes, for files that lack the {@code used-mem} field. */
         private static final int BESIDE = 60;
 
         private final long[] versions = new long[MAX_VERSIONS];

@@ -42,7 +42,7 @@ public final class DataRestore {
 
     private static final List<String> MOVED = List.of("MOVED", "ASK", "READONLY");
 
-    /** While a master fails over. */
+    /** Obstacles that are transient during a failover. */
     private static final Set<PlanObstacle> PASSING = Set.of(PlanObstacle.NO_OWNER, PlanObstacle.GIVES_NO_ANSWER);
 
     private final TargetCluster cluster;
@@ -51,11 +51,11 @@ public final class DataRestore {
     private final Runnable progressed;
     private final AtomicLong sentKeys = new AtomicLong();
     private final Map<Path, ShardUpload.Sent> sent = new HashMap<>();
-    /** The process that has the keys of each slot. */
+    /** The server process that has received the keys of each slot; null until then. */
     private final TargetCluster.@Nullable Owner[] holders = new TargetCluster.Owner[HashSlot.COUNT];
 
     private volatile boolean isStopping;
-    /** Whether no master takes keys any more. */
+    /** Whether the pipelines to all masters have failed, so that reading on is useless. */
     private volatile boolean isVain;
 
     private volatile Optional<Reason> awaited = Optional.empty();
@@ -75,7 +75,7 @@ public final class DataRestore {
         return sentKeys.get();
     }
 
-    /** What it waits for; empty while keys travel. */
+    /** Why the restore is waiting; empty while keys are being sent. */
     public Optional<Reason> awaited() {
         return awaited;
     }
@@ -86,10 +86,10 @@ public final class DataRestore {
     }
 
     /**
-     * Blocks.
+     * Runs the restore. Blocks.
      *
-     * @return whether all keys are there; false if it was stopped
-     * @throws RefusedException if a file is damaged, or the servers do not take the keys
+     * @return whether all keys were restored; false if it was stopped
+     * @throws RefusedException if a file is damaged, or the servers do not accept the keys
      */
     public boolean run() throws IOException {
         List<BackupFiles.Shard> shards = new BackupFiles(Path.of(step.folder())).shards();
@@ -133,13 +133,13 @@ public final class DataRestore {
         return false;
     }
 
-    /** Each library once: every master has all of them. */
+    /** The function libraries of the backup, without duplicates: every shard's file has all of them. */
     private static Set<String> functions(List<BackupFiles.Shard> shards) throws IOException {
         Set<String> libraries = new LinkedHashSet<>();
         for (BackupFiles.Shard shard : shards) {
             try (ShardFile source = new ShardFile(shard.file())) {
                 RdbFile file = RdbFile.open(source, false);
-                // they stand before the first key
+                // functions come before the first key
                 file.next();
                 libraries.addAll(file.functions());
             }
@@ -179,7 +179,7 @@ public final class DataRestore {
         }
     }
 
-    /** Returns what went wrong with one of the masters; empty for nothing. */
+    /** Sends the keys of the wanted slots. Returns the failure of one of the masters, or empty if none failed. */
     private Optional<Reason> send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
             throws IOException {
         Map<TargetCluster.Owner, MasterPipeline> pipelines = new HashMap<>();
@@ -236,7 +236,7 @@ public final class DataRestore {
         }
     }
 
-    /** The first file of which the cluster lacks keys. */
+    /** Compares key counts, and reports the first file whose keys are not all in the cluster. */
     private Optional<Reason> missing() throws IOException {
         int databases = sent.values().stream()
                 .mapToInt(ShardUpload.Sent::databases)

@@ -17,16 +17,16 @@ import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one master: a connection and a thread, which sends the next commands while the server is at work on those before. After a failure everything
- * is thrown away, and the keys of this master have to be sent again.
+ * Pipelines restore commands to one master, with its own connection and thread.
+ * After a failure all queued commands are discarded, and the keys of this master must be sent again.
  */
 final class MasterPipeline {
-    /** Loads that wait, so that the server never does. */
+    /** Queue capacity in batches, so that the server never waits for us. */
     private static final int WAITING = 4;
 
     private static final Load END = new Load(new CommandBuffer(), 0, 0, 0);
 
-    /** What is sent at once, about. */
+    /** Approximate size of a batch. */
     static final int LOAD_BYTES = 128 << 10;
 
     private static final long IDLE = Long.MIN_VALUE;
@@ -35,7 +35,7 @@ final class MasterPipeline {
     private final AtomicLong sentKeys;
     private final BlockingQueue<Load> loads = new ArrayBlockingQueue<>(WAITING);
     private final BlockingQueue<CommandBuffer> empty = new ArrayBlockingQueue<>(2 * WAITING);
-    /** Held while a command is sent in several loads. */
+    /** Held while one command is split over several batches. */
     private final ReentrantLock turn = new ReentrantLock();
 
     private final Thread thread;
@@ -45,14 +45,14 @@ final class MasterPipeline {
     private volatile @Nullable Reason failure;
 
     /**
-     * Commands that leave together.
+     * A batch of commands that are sent together.
      *
-     * @param replies that will come
-     * @param keys that are written with them
+     * @param replies number of replies expected
+     * @param keys number of keys that the commands write
      */
     record Load(CommandBuffer commands, int replies, long keys, int database) {}
 
-    /** @param sentKeys is increased by those that the server has */
+    /** @param sentKeys counter that is increased by the keys that the server confirms */
     MasterPipeline(KeyWriter writer, AtomicLong sentKeys) {
         this.writer = writer;
         this.sentKeys = sentKeys;
@@ -65,12 +65,12 @@ final class MasterPipeline {
         return known == null ? new CommandBuffer(2 * LOAD_BYTES) : known;
     }
 
-    /** Only loads of its holder are taken. */
+    /** The lock to hold while a command spans several batches. It keeps out the batches of other threads. */
     ReentrantLock turn() {
         return turn;
     }
 
-    /** Waits while the server has enough to do. */
+    /** Queues a batch. Blocks while the queue is full. */
     void put(Load load) throws IOException {
         turn.lock();
         try {
@@ -92,7 +92,7 @@ final class MasterPipeline {
         return failure == null;
     }
 
-    /** Gives up if the server has been at the same load for so long. */
+    /** Fails the pipeline if the server has been busy with one batch for longer than the timeout. */
     void mustMove(long timeoutMillis) {
         long since = busySinceNanos;
         if (since != IDLE && System.nanoTime() - since > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
@@ -100,7 +100,7 @@ final class MasterPipeline {
         }
     }
 
-    /** Waits until everything has been sent and answered, but not longer than so. */
+    /** Ends the input and waits up to {@code millis}. Returns whether everything has been sent and answered. */
     boolean isOver(long millis) throws IOException {
         try {
             isEnding = isEnding || loads.offer(END, millis, TimeUnit.MILLISECONDS);

@@ -31,7 +31,7 @@ public final class NodeReaders {
 
     private NodeReaders() {}
 
-    /** Blocks. */
+    /** Finds the RDB versions and module types that each usable node can read. Blocks. */
     public static RestoreFacts ask(ClusterGateway gateway, ClusterTopology topology, BackupContent content) {
         List<ClusterNode> nodes =
                 topology.nodes().stream().filter(ClusterNode::isUsable).toList();

@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.SlotSet;
  * RESTORE, which spares this program the decoding.
  */
 final class ShardUpload implements SlotGroups.CommandSink {
-    /** Longer strings gain nothing by MSET. */
+    /** Maximum length of a string that is sent by MSET. Longer ones gain nothing from it. */
     private static final int MAX_TEXT = 4 << 10;
 
     private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());

@@ -11,20 +11,20 @@ import org.clusterarium.model.topology.HashSlot;
  * records of the slot in its cache. Files of servers before 8.0 have their keys in no order.
  */
 final class SlotGroups {
-    /** What is collected before it leaves. */
+    /** Bytes that are collected before they are flushed. */
     private static final int BYTES = 12 << 20;
     /** More than the longest key and string that are collected. */
     private static final int RESERVE = 1 << 20;
 
     private static final int MAX_STRINGS = 1 << 17;
-    /** In one command, which other clients wait for. */
+    /** Maximum keys per MSET, because other clients wait while it runs. */
     private static final int MAX_TOGETHER = 200;
 
     private static final byte[] SET = "MSET".getBytes(StandardCharsets.US_ASCII);
     private static final int NONE = -1;
 
     private final CommandBuffer words = new CommandBuffer(BYTES + RESERVE);
-    /** Where each string begins in the words, and the next string of its slot. */
+    /** The offset of each key and value pair in the buffer. {@code next} links the pairs of one slot. */
     private final int[] starts = new int[MAX_STRINGS + 1];
 
     private final int[] next = new int[MAX_STRINGS];
@@ -33,7 +33,7 @@ final class SlotGroups {
     private final int[] counts = new int[HashSlot.COUNT];
     private int strings;
 
-    /** Takes commands on their way. */
+    /** Receives the MSET commands for the owners of the slots. */
     interface CommandSink {
         /** The buffer to which commands for the owner of a slot are added. */
         CommandBuffer to(int slot) throws IOException;

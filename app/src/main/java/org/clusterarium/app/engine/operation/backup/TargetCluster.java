@@ -26,23 +26,23 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * The cluster that gets the keys of a backup. Blocks.
+ * The cluster into which a backup is restored. All methods block.
  *
- * @param nodes that should answer
+ * @param nodes addresses of the nodes that should answer
  */
 public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
     private static final NodeCommand SERVER = NodeCommand.of("INFO", "server");
     private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
 
     /**
-     * A master as one process: started again it may have lost keys.
+     * A master, identified by its process: after a restart it may have lost keys.
      *
-     * @param runId of the process
+     * @param runId {@code run_id} of the process
      */
     record Owner(NodeId node, NodeAddress address, String runId) {}
 
     /**
-     * Who owns each slot now.
+     * The current owner of each slot, indexed by slot.
      *
      * @throws RefusedException if a slot has no owner that answers
      */
@@ -73,7 +73,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
     }
 
     /**
-     * Clients may have written keys since the plan was made, and the backup would replace them.
+     * Refuses if a master has keys: clients may have written them since planning, and the backup would overwrite them.
      *
      * @throws RefusedException if a master has keys, or does not answer
      */
@@ -93,7 +93,11 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         }
     }
 
-    /** @throws RefusedException if a master does not take a library */
+    /**
+     * Loads the function libraries on every master.
+     *
+     * @throws RefusedException if a master rejects a library
+     */
     void loadFunctions(Collection<String> libraries, Owner[] owners) {
         List<Owner> masters = Stream.of(owners).distinct().toList();
         for (String code : libraries) {
@@ -116,7 +120,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         }
     }
 
-    /** Keys that the owner of each slot has in its first databases. */
+    /** The key count of each slot at its owner, summed over the first {@code databases} databases. */
     long[] countKeys(int databases) {
         Owner[] owners = owners();
         Map<Owner, SlotSet> slots = new HashMap<>();

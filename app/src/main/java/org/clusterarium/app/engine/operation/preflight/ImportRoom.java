@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 
-/** A master that evicts takes every key of an import, and deletes others for it. The source has then deleted them too. */
+/** Checks that an import does not make a master evict keys. Such a master accepts every key and evicts others, which the source has then deleted too. */
 final class ImportRoom {
     private static final NodeCommand INFO = NodeCommand.of("INFO");
 

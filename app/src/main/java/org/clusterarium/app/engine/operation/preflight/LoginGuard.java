@@ -14,7 +14,7 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** After a planned failover the old master calls itself a replica, even if the new master refuses its login. Blocks. */
+/** Checks before a planned failover that the old master can log in to the new one. Otherwise it reports the replica role but cannot sync. Blocks. */
 record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
     /** @throws RefusedException naming a master that is known to have no valid login at its successor */
     void require(List<PlanStep> steps) {

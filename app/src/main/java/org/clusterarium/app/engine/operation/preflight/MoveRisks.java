@@ -33,17 +33,15 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
 
-/**
- * What a look at the slots that move tells of a plan before it begins. Other slots, and masters that give none away, are not asked. Blocks.
- */
+/** Finds the risks of a plan before it starts, by measuring the keys of the slots that move. Other slots and masters are not queried. Blocks. */
 public final class MoveRisks {
-    /** Keys of one node that are looked at in a second: a few hundredths of what it can do. */
+    /** Keys measured per second on one node: a few percent of its capacity. */
     private static final long KEYS_PER_SECOND = 10_000;
-    /** Keys of a node that are looked at where one of them could stop it for longer than the node timeout. */
+    /** Maximum keys measured on a node where one key could block it for longer than the node timeout. */
     private static final long MAX_KEYS = 100_000;
     /** The most keys of a node that are measured if a big key only causes a short pause. */
     private static final long SOME_KEYS = 10_000;
-    /** Keys of each slot that are looked at where only the size of the slots counts. */
+    /** Keys sampled per slot where only the size of the slots matters. */
     private static final long KEYS_PER_SLOT = 3;
     /** More big keys than this are not named one by one. */
     private static final int MAX_NAMED = 20;
@@ -65,18 +63,19 @@ public final class MoveRisks {
     }
 
     /**
-     * @param context may be of a connection that only observes
+     * Measures the slots that the plan moves, and returns their sizes and the risks.
+     *
+     * @param context may belong to a read-only connection
      * @param now the cluster as its nodes describe themselves
-     * @param progress counts keys; ends the look with a {@link CancellationException} when its result is not wanted any more
-     * @throws IllegalStateException if a server could not take what it would get
+     * @param progress counts keys; cancels the scan with a {@link CancellationException} when the result is no longer wanted
+     * @throws IllegalStateException if a server could not accept the data it would get
      */
     public static MoveContents of(OperationContext context, Plan plan, ClusterTopology now, SurveyProgress progress) {
         return new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT)).find(now, progress);
     }
 
     /**
-     * Refuses keys that would stall their node, for callers that did not show the risks to a person. Looks at keys only where memory and node timeout leave
-     * room for one that matters.
+     * Refuses keys that would stall their node, for callers that did not show the risks to a person. Scans only nodes that use enough memory to hold such a key.
      *
      * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
      */
@@ -115,7 +114,7 @@ public final class MoveRisks {
         }
     }
 
-    /** Whether a pace holds, which takes no look at the keys. */
+    /** The risk that a pace limit has no effect because slots move by atomic migration. Does not scan keys. */
     public static Optional<Risk> ofPace(OperationContext context, Plan plan, ClusterTopology now) {
         return byServers(plan, ServerCapabilities.ask(context, plan, plan.steps(), now));
     }
@@ -183,7 +182,7 @@ public final class MoveRisks {
         return SlotLoad.of(perSlot);
     }
 
-    /** A node takes part in one move at a time, so the busiest one sets the time. */
+    /** The extra time for masters that wait for replicas on SETSLOT. A node takes part in one move at a time, so the busiest node sets the time. */
     private Optional<Risk> waiting(ClusterTopology now) {
         Map<NodeId, SlotSet> busy = new TreeMap<>();
         SlotSet all = SlotSet.EMPTY;
@@ -203,7 +202,7 @@ public final class MoveRisks {
         return !capabilities.driver(move).isAtomic();
     }
 
-    /** Slots of some moves by their sources. */
+    /** The slots of the matching moves, grouped by source. */
     private Map<NodeId, SlotSet> slots(Predicate<SlotMove> which) {
         Map<NodeId, SlotSet> slots = new TreeMap<>();
         plan.moves().stream().filter(which).forEach(move -> slots.merge(move.source(), move.slots(), SlotSet::plus));

@@ -16,8 +16,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Asks one node whether this user has the rights that steps need there, in every database that they need. ACL DRYRUN tells, or a script (since 7.0);
- * where neither does, what does no harm is tried, and the rest is taken for granted.
+ * Asks one node whether this user has the ACL rights that the steps need, in every database they use.
+ * Uses ACL DRYRUN or a script (since 7.0). If neither works, harmless commands are tried and the other rights are assumed.
  */
 final class NodeRights {
     private static final String SELECT = "select";
@@ -32,7 +32,7 @@ final class NodeRights {
     private boolean hasSelectors;
 
     /**
-     * What the node says.
+     * The result of the rights check on one node.
      *
      * @param lacking rights to be granted
      * @param unknown names of commands that the server does not have: renamed or disabled
@@ -47,7 +47,7 @@ final class NodeRights {
         this.need = need;
     }
 
-    /** @param login name of the user, for servers that do not tell who asks */
+    /** @param login user name to assume if the server does not answer ACL WHOAMI */
     static CompletionStage<Answer> ask(ClusterGateway gateway, NodeAddress node, String login, Need need) {
         return new NodeRights(gateway, node, login, need).ask();
     }
@@ -55,7 +55,7 @@ final class NodeRights {
     private CompletionStage<Answer> ask() {
         return gateway.send(node, NodeCommand.of("ACL", "WHOAMI")).thenCompose(reply -> {
             if (reply instanceof NodeReply.Unreachable) {
-                // each further question would be waited for as long
+                // each further query would run into the same timeout
                 return CompletableFuture.completedStage(answer());
             }
             user = reply.name().orElse(user);
@@ -74,7 +74,7 @@ final class NodeRights {
         return new Answer(user, lacking, unknown, hasSelectors);
     }
 
-    /** Where a user is limited to some databases (Valkey 9.1), the answer holds for the one that was chosen. */
+    /** Repeats the check in the other databases: since Valkey 9.1 a user can be limited to some, and a reply holds only for the selected one. */
     private CompletionStage<?> askInOthers() {
         CompletionStage<?> all = CompletableFuture.completedStage(null);
         if (lacking.contains(SELECT) || !hasSelectors) {
@@ -127,7 +127,7 @@ final class NodeRights {
         String said = reply instanceof NodeReply.Error failure
                 ? failure.message()
                 : reply.text().orElse("");
-        // the denial of a sub-command by its name is as old as selectors
+        // errors name the denied subcommand ("acl|...") since the version that added selectors
         hasSelectors |= reply instanceof NodeReply.Text || said.contains("acl|");
         if (reply instanceof NodeReply.Text) {
             if (!said.equals("OK")) {
@@ -136,7 +136,7 @@ final class NodeRights {
         } else if (said.startsWith("ERR Command ") && said.endsWith(" not found")) {
             unknown.add(right);
         } else if (database > 0 && isDenied(reply) && !said.contains("acl")) {
-            // it is the database that was denied, and not the question
+            // access to the database was denied, not the ACL command
             lacking.add(SELECT);
         } else {
             return false;

@@ -29,11 +29,11 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** What must hold before the first step of a plan: it fits the cluster as it is, and slots are moved only where nothing is wrong. */
+/** The checks before the first step of a plan: it must still fit the cluster, and slots move only in a healthy cluster. */
 public final class Preflight {
     private Preflight() {}
 
-    /** @throws IllegalStateException with the reasons and the way out if the plan must not be carried out now */
+    /** @throws IllegalStateException with the reasons and the remedy if the plan must not run now */
     public static void require(Plan plan, List<NodeView> views) {
         ClusterTopology now = MergedView.of(views);
         requireFresh(plan, now);
@@ -48,8 +48,8 @@ public final class Preflight {
     /**
      * Asks the servers whether the plan can be carried out without harm that a person has not accepted. Blocks.
      *
-     * @return what the steps work with
-     * @throws RefusedException if this user lacks rights, a server could not take what it would get, or a key would do harm on its way
+     * @return the context for the steps
+     * @throws RefusedException if this user lacks rights, a server could not accept the data it would get, or moving a key would do harm
      */
     public static StepContext askServers(
             OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
@@ -102,7 +102,7 @@ public final class Preflight {
         }
     }
 
-    /** Only a master that answers can hand over; one that hangs is not called failed before the node timeout is over. */
+    /** Refuses an orderly failover if its master does not answer. A hanging master is not flagged FAIL until the node timeout has passed. */
     private static void requireLivingMasters(Plan plan, List<NodeView> views) {
         Set<NodeId> answering = answering(views);
         plan.steps().stream()
@@ -120,7 +120,7 @@ public final class Preflight {
         return views.stream().map(NodeView::observer).collect(Collectors.toSet());
     }
 
-    /** Those who do not know the new owner of a slot would go on sending clients to the old one. Newcomers of the plan are waited for by its steps. */
+    /** Refuses if some node does not know a target yet: it would keep redirecting clients to the old owner. The plan's steps wait for its own new nodes. */
     private static void requireMembers(Plan plan, List<NodeView> views) {
         Membership membership = Membership.of(views);
         plan.moves().stream()
@@ -154,7 +154,7 @@ public final class Preflight {
         }
     }
 
-    /** Dead nodes without which the cluster is whole, such as replicas. */
+    /** Failed nodes that own no slots, such as replicas. They do not block slot moves. */
     public static List<NodeId> deadAside(ClusterTopology now) {
         return now.nodes().stream()
                 .filter(node -> node.has(NodeFlag.FAIL) && node.slots().isEmpty())

@@ -29,9 +29,9 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Whether the servers' ACL lets this user carry steps out: asked before the first one, so that nothing is left half done. Blocks. */
+/** Checks that the servers' ACL lets this user run the steps. Done before the first step, so that nothing is left half done. Blocks. */
 public final class Rights {
-    /** With these, slots with few keys take a quicker way: see {@link SlotRelay}. */
+    /** The rights needed to relay slots with few keys, which is faster: see {@link SlotRelay}. */
     private static final List<String> FOR_RELAY = List.of(
             "asking",
             "cluster|countkeysinslot",
@@ -54,7 +54,7 @@ public final class Rights {
     private Rights() {}
 
     /**
-     * To know it before a person is asked whether to begin; an operation asks in any case when it begins.
+     * Checks the rights for a plan before the user is asked to confirm it. An operation checks again when it starts.
      *
      * @throws IllegalStateException naming what is missing, and where
      */
@@ -63,7 +63,7 @@ public final class Rights {
     }
 
     /**
-     * Servers that cannot tell (before 7.0), or may not tell this user, are trusted.
+     * Checks the rights for these steps. Servers that cannot report them (before 7.0), or refuse to, are trusted.
      *
      * @param steps of the plan that are to be carried out
      * @throws IllegalStateException naming what is missing, and where
@@ -157,7 +157,7 @@ public final class Rights {
                 .exceptionally(silent -> new NodeRights.Answer(login, Set.of(), Set.of(), true));
     }
 
-    /** What one user lacks, and where: clusters have the same users everywhere, so that one line is for all nodes. */
+    /** The rights that one user lacks, and on which nodes. All nodes of a cluster have the same users, so one ACL line fixes them all. */
     private static final class Lack {
         private final Set<String> rights = new TreeSet<>();
         private final Set<String> nodes = new TreeSet<>();

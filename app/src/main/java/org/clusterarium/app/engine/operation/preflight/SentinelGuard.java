@@ -25,11 +25,10 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.OrderTrial;
 
 /**
- * Checks before a plan where Sentinels watch. Blocks.
+ * Preflight checks for servers that Sentinels monitor. Blocks.
  *
- * <p>A plan must not change the roles of servers behind a Sentinel's back. It would send clients to a server that takes no writes any more, for 20 s and
- * longer, and then change the roles back or fail over again. A Sentinel shows itself to every server that it watches: it names its connections after itself
- * ({@code sentinel.c}, sentinelSetClientName).
+ * <p>A plan must not change roles without the Sentinels. They would send clients to a read-only server for 20 s or longer, then revert the roles or fail over again.
+ * A Sentinel is detected by the names it gives its connections to each server it monitors ({@code sentinel.c}, sentinelSetClientName).
  */
 final class SentinelGuard {
     private static final NodeCommand CONNECTIONS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
@@ -37,8 +36,7 @@ final class SentinelGuard {
     private SentinelGuard() {}
 
     /**
-     * Blocks for one answer of each server whose role the plan changes. A plan that takes back what another one did is not held up, and neither is one that lets
-     * the Sentinels fail over: what follows then is what they want too.
+     * Refuses if a Sentinel monitors a server whose role the plan changes. Rollbacks and failovers through the Sentinels are exempt.
      *
      * @throws RefusedException naming the Sentinel's host, and what to do instead
      */
@@ -81,7 +79,7 @@ final class SentinelGuard {
                 });
     }
 
-    /** @throws RefusedException naming a server that would refuse the orders of the Sentinels, and the rights that they lack */
+    /** @throws RefusedException naming a server that would reject the Sentinels' commands, and the rights that they lack */
     static void requireObedience(ClusterGateway gateway, List<PlanStep> steps, ClusterTopology now) {
         List<NodeAddress> servers = steps.stream()
                 .flatMap(step -> step instanceof SentinelStep.FailOver failover ? Stream.of(failover) : Stream.empty())

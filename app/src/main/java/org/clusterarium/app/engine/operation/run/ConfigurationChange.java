@@ -24,14 +24,14 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
-/** Plans the same value of an option for several nodes, from the values that they have now. */
+/** Plans setting a configuration option to one value on several nodes, based on their current values. */
 public final class ConfigurationChange {
     private ConfigurationChange() {}
 
     /**
      * Asks the nodes for their values, and plans.
      *
-     * @param nodes those that answer, and should get the value
+     * @param nodes the reachable nodes that should get the value
      * @param isMeant whether a member that does not answer should get it too
      * @throws RefusedException if the option is a secret, no server has it, or only nodes that cannot be asked may need the change
      */

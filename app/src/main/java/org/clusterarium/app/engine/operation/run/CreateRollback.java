@@ -10,12 +10,12 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Nodes of which a cluster was to be made when that failed: they are made as empty as they were, so that nothing is in the way of the next try. CLUSTER
- * RESET is enough, and unlike CLUSTER FORGET it leaves no node that refuses them for a minute.
+ * Rolls back a failed cluster creation by resetting its nodes, so that it can be retried.
+ * CLUSTER RESET is enough, and unlike CLUSTER FORGET it does not ban the nodes for a minute.
  */
 public record CreateRollback(OperationContext context, Plan plan) {
 
-    /** Blocks. False if a node does not answer, or has keys by now: then nothing was changed, or not all. */
+    /** Resets all nodes; blocks. Returns false if a node does not answer or has keys by now. Then no nodes, or only some, were reset. */
     public boolean reset() {
         List<NodeAddress> nodes =
                 plan.nodes().stream().map(PlannedNode::address).toList();

@@ -19,8 +19,8 @@ import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 
 /**
- * The journal of one operation on the disk, open for appending; as long as it is, no other process carries the operation on. Every line
- * is forced to the disk before the method returns.
+ * The journal file of one operation, open for appending. While it is open, a lock keeps other processes from resuming the operation.
+ * Every line is forced to disk before the method returns.
  */
 public final class JournalFile implements AutoCloseable {
     static final String SUFFIX = ".journal";
@@ -28,7 +28,7 @@ public final class JournalFile implements AutoCloseable {
     private final Path path;
     private final ProcessLock lock;
     private final FileChannel channel;
-    /** Events that could not be written. */
+    /** Lines that are not on disk yet; written with the next event. */
     private final StringBuilder owed = new StringBuilder();
 
     private JournalFile(Path path, ProcessLock lock, FileChannel channel) {
@@ -67,9 +67,9 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Opens a journal to go on with it; a last line that was cut off is taken away.
+     * Opens a journal to continue it, and removes a truncated last line.
      *
-     * @throws IOException if it cannot be written, or another process is at it
+     * @throws IOException if it cannot be written, or another process holds it
      */
     public static JournalFile reopen(Path path) throws IOException {
         ProcessLock lock = ProcessLock.take(path);
@@ -91,7 +91,7 @@ public final class JournalFile implements AutoCloseable {
 
     /** Reads what is known of an operation. */
     public static OperationJournal read(Path path) throws IOException {
-        // the last line may end within a letter, which this reader replaces
+        // the last line may end inside a multi-byte character, which this reader replaces
         try (var reader = new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8)) {
             return OperationJournal.read(reader);
         }
@@ -111,7 +111,7 @@ public final class JournalFile implements AutoCloseable {
         }
     }
 
-    /** The id of the operation whose journal is called so. */
+    /** The operation id in the file name of a journal. */
     public static String id(Path path) {
         String name = String.valueOf(path.getFileName());
         return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
@@ -122,7 +122,7 @@ public final class JournalFile implements AutoCloseable {
         return holder(path).isPresent();
     }
 
-    /** Who is carrying the operation out, as a person would find that process; empty if there is none. */
+    /** Describes the process that is running the operation, so that the user can find it; empty if there is none. */
     public static Optional<String> holder(Path path) {
         try {
             return ProcessLock.holder(path);
@@ -185,7 +185,7 @@ public final class JournalFile implements AutoCloseable {
         }
     }
 
-    /** Half a line on a full disk would spoil the next one. */
+    /** Truncates a partly written line, as on a full disk. It would corrupt the next line. */
     private void takeBack(long end, IOException cause) {
         try {
             channel.truncate(end);
@@ -205,7 +205,7 @@ public final class JournalFile implements AutoCloseable {
         return FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     }
 
-    /** The name of a new file is on the disk only when its folder is. Not every system can do this. */
+    /** Syncs the folder, so that the name of a new file is on disk. Not every operating system supports this. */
     private static void forceFolder(Path folder) {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

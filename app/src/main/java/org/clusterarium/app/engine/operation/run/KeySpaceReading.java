@@ -20,7 +20,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
-/** Adds up all keys for the window, one server or file after the other. Blocks. */
+/** Builds the key inventory for the window by reading servers or RDB files one after the other. Blocks. */
 final class KeySpaceReading {
     private final ReadingProgress progress;
     private final KeyReading reading = new KeyReading(this::reached);

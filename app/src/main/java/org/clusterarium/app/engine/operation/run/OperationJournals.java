@@ -52,7 +52,7 @@ public final class OperationJournals {
         this.instead = instead;
     }
 
-    /** Returns a copy for an operation that takes the place of the one with this journal, and so is not refused because of it. */
+    /** Returns a copy that ignores this unfinished journal, for an operation that replaces it. */
     public OperationJournals insteadOf(Path journal) {
         return new OperationJournals(folder, complaints, Optional.of(journal));
     }
@@ -67,12 +67,12 @@ public final class OperationJournals {
         return folder.resolveSibling("");
     }
 
-    /** What {@link #unfinished} could not read the last time, and complained of. */
+    /** The journals that the last call of {@link #unfinished} could not read. */
     public List<Path> unreadable() {
         return List.copyOf(unreadable);
     }
 
-    /** Puts them aside, where they are not read again; returns those that could be moved. */
+    /** Archives the unreadable journals so that they are not read again. Returns those that were moved. */
     public List<Path> leaveUnreadable() {
         unreadable.forEach(JournalFile::putAway);
         return unreadable.stream().filter(Files::notExists).toList();
@@ -85,10 +85,10 @@ public final class OperationJournals {
     }
 
     /**
-     * Begins a journal. Of several who do so at the same moment for the same nodes, one gets it.
+     * Creates the journal of an operation. If several processes try at once for the same nodes, only one succeeds.
      *
      * @throws IOException if the journal cannot be written
-     * @throws RefusedException if another operation on these nodes is under way, or was left
+     * @throws RefusedException if another operation on these nodes is running, or was left unfinished
      */
     public JournalFile begin(Operation operation) throws IOException {
         OwnerOnly.folder(folder);
@@ -101,8 +101,8 @@ public final class OperationJournals {
     }
 
     /**
-     * @param next what shall begin
-     * @throws RefusedException naming the operation that is in its way, and who is at it
+     * @param next the kind of plan that is about to start
+     * @throws RefusedException naming the unfinished operation that blocks it, and the process that runs it
      */
     public void requireNothingLeft(Predicate<NodeId> isHere, PlanKind next) throws IOException {
         for (Path path : unfinished(isHere)) {
@@ -115,17 +115,14 @@ public final class OperationJournals {
         }
     }
 
-    /** Whether maintenance stands still until a server that came back with a new id has joined again. */
+    /** Whether this journal is of a stopped maintenance and the next plan adds a node. That is allowed, so that a server with a new id can rejoin. */
     public static boolean waitsFor(Path path, PlanKind next) throws IOException {
         return next == PlanKind.ADD_NODE
                 && !JournalFile.isInUse(path)
                 && JournalFile.read(path).state().operation().plan().kind() == PlanKind.MAINTENANCE;
     }
 
-    /**
-     * Journals of this cluster whose operation is neither done nor cancelled, the newest first. Others that need no user are put away: also what ended
-     * before its first step, as if it had never been.
-     */
+    /** Journals of this cluster whose operation is neither done nor cancelled, newest first. Archives those that have ended or never started a step. */
     public List<Path> unfinished(ClusterTopology now) throws IOException {
         return unfinished(node -> now.node(node).isPresent());
     }
@@ -144,7 +141,7 @@ public final class OperationJournals {
                     found.add(path);
                 }
             } catch (NoSuchFileException putAway) {
-                // by another process, which found the operation ended
+                // archived by another process, which found that the operation had ended
             } catch (MalformedTextException | IllegalStateException e) {
                 unreadable.add(path);
                 complaints.accept(path + " cannot be read: " + e.getMessage()

@@ -5,23 +5,22 @@ import java.util.Optional;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Reason;
 
-/** Hears how an operation goes on; called by the thread that runs it, often, so it must be quick. */
+/** Receives the progress of an operation. Called often, on the thread that runs the operation, so it must be quick. */
 public interface OperationListener {
-    /** Hears nothing. */
+    /** Ignores all progress. */
     OperationListener NONE = progress -> {};
 
     /**
-     * How far an operation is.
+     * The progress of an operation.
      *
-     * @param slots that have moved since it was started or resumed
-     * @param foundSlots that were found moved then
-     * @param allSlots to be moved in all
-     * @param slotsByStep moved, or found moved, of each step that was begun since then, by its number
-     * @param count of keys
-     * @param travelling estimate of how many slots' worth of keys have travelled while servers move slots by themselves and are not done; 0 if
-     *     nothing is estimated
-     * @param waitsForPerson whether a host is handed over, and the person has not said that it is done
-     * @param awaited what keeps a step waiting for longer than usual; empty while nothing does
+     * @param slots slots moved since it was started or resumed
+     * @param foundSlots slots that had already moved at that time
+     * @param allSlots total number of slots to move
+     * @param slotsByStep slots moved, or found moved, by step number, for each step begun since then
+     * @param count the key counts
+     * @param travelling estimate of how many slots' worth of keys unfinished atomic migrations have sent; 0 if nothing is estimated
+     * @param waitsForPerson whether a host was handed over to the user, who has not yet confirmed that the work is done
+     * @param awaited why a step is waiting for longer than usual; empty if none is
      */
     record Progress(
             OperationState state,
@@ -55,7 +54,7 @@ public interface OperationListener {
                     awaited);
         }
 
-        /** Returns a copy that waits for this node, or for none any more. */
+        /** Returns a copy with another reason for waiting, or none. */
         Progress awaiting(Optional<Reason> whom) {
             return new Progress(
                     state, slots, foundSlots, allSlots, slotsByStep, count, travelling, waitsForPerson, whom);
@@ -68,10 +67,10 @@ public interface OperationListener {
     }
 
     /**
-     * Keys since the operation was started or resumed.
+     * Key counts since the operation was started or resumed.
      *
-     * @param found those that were where they should go already
-     * @param expected how many will have moved in the end; 0 where slots tell how far it is
+     * @param found keys that were already at their destination
+     * @param expected total number of keys to move; 0 if progress is measured in slots
      */
     record Keys(long moved, long found, long expected) {}
 

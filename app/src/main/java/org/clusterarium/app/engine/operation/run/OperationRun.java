@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One operation from its first step to its end, over pauses and failures: the one way by which all plans are carried out. Its journal
- * is open, and so locked against others, until it is closed. {@link #run()} and {@link #resume} block; all else may be called from any thread.
+ * Runs one operation from its first step to its end, across pauses and failures. All plans are carried out through this class.
+ * Its journal stays open and locked until it is closed. {@link #run()} and {@link #resume} block; all other methods may be called from any thread.
  */
 public final class OperationRun implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
@@ -60,10 +60,10 @@ public final class OperationRun implements AutoCloseable {
     private volatile boolean stopWanted;
     private volatile Optional<Reason> problem = Optional.empty();
 
-    /** Moves that the servers did not let go when they were asked to. */
+    /** Atomic migrations that the servers did not cancel when asked to. */
     private List<Reason> stillRunning = List.of();
 
-    /** The capabilities that were asked for the first attempt, which follows at once. */
+    /** The capabilities queried during preflight, kept for the first attempt, which follows at once. */
     private volatile @Nullable ServerCapabilities justAsked;
 
     private Optional<Risk> slowerWay = Optional.empty();
@@ -87,11 +87,11 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Begins the journal of a plan; nothing is changed yet. Blocks while the servers are asked what they can do, and what this user may.
+     * Begins the journal of a plan; nothing is changed yet. Blocks while the servers are asked what they can do, and which rights this user has.
      *
-     * @param listener hears of the progress beside {@link #progress()}
+     * @param listener receives the progress, in addition to {@link #progress()}
      * @throws IOException if the journal cannot be written
-     * @throws IllegalStateException if this user lacks rights for a step, a server could not take what it would get, or a key would do harm on its way
+     * @throws IllegalStateException if this user lacks rights for a step, a server could not accept the data it would get, or moving a key would do harm
      */
     public static OperationRun begin(
             OperationContext context,
@@ -113,10 +113,10 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Opens the journal of an operation that was left; what was under way then is noted as interrupted.
+     * Reopens the journal of an unfinished operation, and records the steps that were running as interrupted.
      *
-     * @param pace if it is not limited, keys move as fast as before
-     * @throws IOException if it cannot be written, or another process is at it
+     * @param pace if unlimited, the pace in the journal is used
+     * @throws IOException if it cannot be written, or another process holds it
      */
     public static OperationRun reopen(
             OperationContext context, Path path, RunnerOptions options, OperationPace pace, OperationListener listener)
@@ -127,7 +127,7 @@ public final class OperationRun implements AutoCloseable {
             OperationRun run = new OperationRun(
                     context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
             List<OperationStep> begun = state.steps(StepStatus.BEGUN);
-            // names and numbers of their keys ended with the process
+            // the names and counts of their keys were lost with the process
             begun.stream()
                     .filter(step -> step.move().isPresent())
                     .forEach(step -> run.doubt(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
@@ -142,13 +142,13 @@ public final class OperationRun implements AutoCloseable {
         }
     }
 
-    /** An operation that was left, as its journal tells: what was under way is interrupted. Changes nothing. */
+    /** Reads the state of an unfinished operation from its journal, with running steps shown as interrupted. Changes nothing. */
     public static OperationState left(Path path) throws IOException {
         OperationState state = JournalFile.read(path).state();
         return state.steps(StepStatus.BEGUN).isEmpty() ? state : state.after(new OperationEvent.Interrupted());
     }
 
-    /** What would make it quicker; nothing for operations that are carried on. */
+    /** The risk that missing ACL rights make the moves slower; empty for reopened operations. */
     public Optional<Risk> slowerWay() {
         return slowerWay;
     }
@@ -161,7 +161,7 @@ public final class OperationRun implements AutoCloseable {
         return state;
     }
 
-    /** Whether nothing more will come of it. */
+    /** Whether the operation is done or cancelled. */
     public boolean isOver() {
         OperationPhase phase = state.phase();
         return phase == OperationPhase.DONE || phase == OperationPhase.CANCELLED;
@@ -172,11 +172,11 @@ public final class OperationRun implements AutoCloseable {
         return progress().state().phase() == OperationPhase.FAILED;
     }
 
-    /** What is left to do after everything was made ready; from now on requests are heard. */
+    /** An attempt that is prepared and ready to run. From now on, requests to pause or cancel reach its runner. */
     interface Attempt {
         /**
-         * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. The thread gives way to
-         * others from then on, for there may be servers and their clients on this machine.
+         * Works until the operation is done, has failed, was paused or cancelled. Blocks; as {@link OperationRunner#run()}. Lowers the thread's priority, because
+         * servers and their clients may run on this machine.
          */
         OperationState run() throws IOException;
     }
@@ -196,7 +196,7 @@ public final class OperationRun implements AutoCloseable {
         return attempt(views).run();
     }
 
-    /** The first attempt. */
+    /** Prepares the first attempt. */
     Attempt attempt(ClusterTopology now) {
         stopWanted = false;
         progress.startsAnew();
@@ -212,7 +212,7 @@ public final class OperationRun implements AutoCloseable {
                 OperationRunner::run);
     }
 
-    /** The attempt after a stop. */
+    /** Prepares an attempt that resumes after a pause, failure or interruption. */
     Attempt attempt(List<NodeView> views) {
         stopWanted = false;
         progress.startsAnew();
@@ -244,15 +244,15 @@ public final class OperationRun implements AutoCloseable {
         return attempt(next, one -> one.resume(recovery));
     }
 
-    /** What each step needs now, and the way back. */
+    /** What each step needs to be resumed now, and the rollback plan. */
     public Recovery recovery(List<NodeView> views) {
         return RecoveryAdvisor.advise(state, views);
     }
 
     /**
-     * Begins the way back as an operation of its own, whose journal is there before this one counts as cancelled.
+     * Begins the rollback as a separate operation. Its journal is created before this operation is cancelled.
      *
-     * @param recovery of this one, from fresh views
+     * @param recovery the recovery of this operation, from fresh views
      */
     public OperationRun wayBack(
             OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener ofWayBack)
@@ -278,7 +278,7 @@ public final class OperationRun implements AutoCloseable {
         }
     }
 
-    /** It goes to the disk with the next event. */
+    /** Marks a step as unverified. The event is written to disk with the next one. */
     private void doubt(int step, Reason why) {
         OperationEvent doubt =
                 new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
@@ -286,7 +286,7 @@ public final class OperationRun implements AutoCloseable {
         state = state.after(doubt);
     }
 
-    /** How a runner is set going. */
+    /** Starts a runner, by {@code run} or {@code resume}. */
     private interface Go {
         OperationState go(OperationRunner one) throws IOException;
     }
@@ -316,7 +316,7 @@ public final class OperationRun implements AutoCloseable {
         };
     }
 
-    /** A master that fails over in the middle stops no move or backup for good: its successor has the slots, and both ends tell where each of them stands. */
+    /** After a failure, waits for a failover of a master involved and then resumes. The new master has the slots, and both ends report each slot's state. */
     private OperationState afterFailover(ClusterTopology now, ServerCapabilities capabilities) throws IOException {
         SuccessorWatch watch =
                 new SuccessorWatch(context.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
@@ -338,7 +338,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Asks for the end at the next safe point; what does not run is at its end at once.
+     * Requests cancellation at the next safe point. An operation that is not running is cancelled at once.
      *
      * @throws IOException if the journal cannot be written
      */
@@ -353,11 +353,10 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Counts it as cancelled, at any step. Keys that were copied and whose slots did not change hands are taken away at their target before.
-     * Blocks.
+     * Abandons the operation at any step and marks it cancelled. First deletes copied keys at targets that did not get their slots. Blocks.
      *
-     * @param views fresh ones, as {@link #settle} gives them
-     * @return what stays half done although it should not
+     * @param views fresh views, as returned by {@link #settle}
+     * @return what could not be cleaned up
      * @throws IOException if the journal cannot be written
      */
     public List<Reason> leave(List<NodeView> views) throws IOException {
@@ -368,10 +367,10 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Ends what the servers still do for this operation, before it goes back or is left. Blocks.
+     * Cancels the atomic migrations that still run for this operation, before it is rolled back or abandoned. Blocks.
      *
-     * @param views fresh ones
-     * @return how the nodes see the cluster then
+     * @param views fresh views
+     * @return the nodes' views afterwards
      */
     public List<NodeView> settle(List<NodeView> views) {
         UnfinishedWork work = unfinished(MergedView.of(views));
@@ -381,7 +380,7 @@ public final class OperationRun implements AutoCloseable {
         return running.isEmpty() ? views : work.views();
     }
 
-    /** A person has done with the host that was handed over. */
+    /** Continues after the user has finished with the host that was handed over. */
     public void proceed() {
         OperationRunner one = runner;
         if (one != null) {
@@ -397,17 +396,17 @@ public final class OperationRun implements AutoCloseable {
         }
     }
 
-    /** Why it stopped, or could not go on, if no step tells; empty for nothing. */
+    /** Sets why the operation stopped or could not resume, when no step reports it; empty clears it. */
     void problem(Optional<Reason> reason) {
         problem = reason;
     }
 
-    /** Where it stands. Cheap. */
+    /** The current progress. Cheap to call. */
     public OperationProgress progress() {
         return progress.at(pace, problem);
     }
 
-    /** Gives the journal free. What is not at its end then is left. */
+    /** Closes and unlocks the journal. An operation that has not ended stays unfinished. */
     @Override
     public void close() throws IOException {
         journal.close();

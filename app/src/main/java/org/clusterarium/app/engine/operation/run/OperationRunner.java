@@ -54,14 +54,14 @@ public final class OperationRunner {
 
     private final Map<Integer, ReadBack> readBacks = new TreeMap<>();
 
-    /** Checks for which a server was away or behind, with the numbers of their steps. */
+    /** Checks to repeat because a server was unreachable or lagging, with their step numbers. */
     private final Map<MoveCheck, Integer> openChecks;
 
     private final Set<Integer> checkedAgain = new HashSet<>();
     private final int allSlots;
 
     private OperationState state;
-    /** As it was when steps were last looked for that may begin. */
+    /** The state at the last search for steps that are ready to start. */
     private @Nullable OperationState searched;
 
     private Map<Integer, StepAdvice> advice = Map.of();
@@ -85,7 +85,7 @@ public final class OperationRunner {
     /**
      * Moves slots by SETSLOT and MIGRATE, on all servers.
      *
-     * @param now the cluster as its nodes describe themselves: addresses, and the masters who are told of new owners
+     * @param now the cluster as its nodes describe themselves: addresses, and the masters to notify of new owners
      */
     public OperationRunner(
             OperationContext context,
@@ -120,7 +120,7 @@ public final class OperationRunner {
     /**
      * Runs the operation until it is done, has failed, or was paused. Blocks.
      *
-     * @return where it stands then
+     * @return the state when it stopped
      * @throws IOException if the journal cannot be written; what was under way has come to a safe point
      */
     public OperationState run() throws IOException {
@@ -133,7 +133,8 @@ public final class OperationRunner {
             work();
             noteRequests();
             startReady();
-            // only now: a step that waits for a person sends nothing, so that no answer would tell of it later
+            // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
+            // report later
             tell();
         }
         if (unwritable != null) {
@@ -170,7 +171,7 @@ public final class OperationRunner {
         return run();
     }
 
-    /** In a simulation, time passes only while this thread works. So another one waits for the answers. */
+    /** Repeats an open check. It waits for replies on another thread, because simulated time passes only while this thread works. */
     private void repeat(MoveCheck check, int step) throws IOException {
         ClusterTopology before = state.operation().before();
         CompletableFuture<List<Verification>> results =
@@ -196,17 +197,17 @@ public final class OperationRunner {
         inbox.add(() -> request = new OperationEvent.Cancel());
     }
 
-    /** Where the operation stands; for its caller, after it has stopped. */
+    /** The state of the operation. Only for the runner's caller, after it has stopped. */
     OperationState state() {
         return state;
     }
 
-    /** A person has done with the host that was handed over. Safe to call from any thread; does nothing when none was. */
+    /** Continues after the user has finished with the host that was handed over, if any. Safe to call from any thread. */
     public void proceed() {
         inbox.add(() -> running.values().forEach(RunningStep::proceed));
     }
 
-    /** From now on, until another is chosen. Safe to call from any thread. */
+    /** Changes the pace. Safe to call from any thread. */
     public void pace(OperationPace pace) {
         inbox.add(() -> {
             context.throttle().pace(pace, System.nanoTime());
@@ -234,11 +235,11 @@ public final class OperationRunner {
 
     private void stopRunning() {
         running.values().forEach(RunningStep::stop);
-        // a pipeline that waits for its pace has sent nothing, so that no answer would wake this thread
+        // wake this thread: a pipeline that waits for its pace has sent nothing, so no reply would
         inbox.add(() -> {});
     }
 
-    /** Only what happened to steps makes others ready. */
+    /** Starts all steps that are ready. Searches only if the state has changed or a move waits for the pace. */
     private void startReady() {
         boolean again = state != searched || isHeld;
         isHeld = false;
@@ -281,7 +282,7 @@ public final class OperationRunner {
         return false;
     }
 
-    /** The recovery has found the result in the views of the nodes. These tell nothing about keys, but a repeated check does. */
+    /** The verification of a step that recovery found done in the nodes' views. Views say nothing about keys, so a move passes only after a repeated check. */
     private Verification foundDone(OperationStep step) {
         return step.move().isPresent() && !checkedAgain.contains(step.number())
                 ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
@@ -362,7 +363,7 @@ public final class OperationRunner {
         }
     }
 
-    /** It goes to the disk together with the end of the step. */
+    /** Records the verification of a step. It is written to disk together with the end of the step. */
     private void verified(int number, Verification result) {
         OperationEvent event = new OperationEvent.Verified(number, result);
         journal.owe(event, System.currentTimeMillis());
@@ -409,7 +410,7 @@ public final class OperationRunner {
         return step instanceof PlanStep.MoveSlots moved ? moved.move().slots().size() : 0;
     }
 
-    /** After the journal has become unwritable nothing begins any more, and what is open is brought to its end. */
+    /** Journals and applies an event; returns false if the journal is unwritable. Then no step starts any more, and running ones stop at a safe point. */
     private boolean note(OperationEvent event) {
         OperationState after = state.after(event);
         if (unwritable == null) {

@@ -44,7 +44,7 @@ public final class OperationService implements SessionWork {
     private final SessionFiles files;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final InspectionService inspection;
-    /** An operation either goes on or is cancelled, not both at once. */
+    /** Lock that keeps an operation from being resumed and cancelled at the same time. */
     private final Object turn = new Object();
 
     private @Nullable OperationRun run;
@@ -65,7 +65,7 @@ public final class OperationService implements SessionWork {
                 () -> known().filter(one -> !one.isOver()).isPresent());
     }
 
-    /** On the servers of a session. Backups go to a folder beside that of the journals. */
+    /** Creates the service for the servers of a session. Backups go to a folder next to the journal folder. */
     public static SessionWork on(SessionAccess place, Path journals) {
         OperationContext context = new OperationContext(
                 place.gateway().forSteps(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
@@ -73,7 +73,7 @@ public final class OperationService implements SessionWork {
                 place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }
 
-    /** Makes the operations of a lab, whose journals end with it. */
+    /** Creates the service for a lab. Its journals are in the lab's folder and end with it. */
     public static SessionWork onLab(SessionAccess place) {
         return on(place, place.guide().ownFolder().orElseThrow().resolve("operations"));
     }
@@ -88,7 +88,7 @@ public final class OperationService implements SessionWork {
         return tasks.submit(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
     }
 
-    /** An operation that has failed makes room for a plan that fits the cluster. It stays where it is, as after {@link #leave}. */
+    /** Abandons a failed operation, as {@link #leave} does, if the next plan passes the preflight checks. */
     private Plan leaveFailed(Plan next) throws IOException, InterruptedException {
         OperationRun failed = known().filter(OperationRun::hasFailed).orElse(null);
         if (failed != null) {
@@ -155,7 +155,7 @@ public final class OperationService implements SessionWork {
         }
     }
 
-    /** What has failed may still wait for the successor of a master; the person has decided otherwise. */
+    /** Stops a failed operation from waiting for a failover, because the user has decided otherwise. */
     private void endWaiting(OperationRun one) throws InterruptedException {
         Thread last;
         synchronized (this) {
@@ -218,7 +218,7 @@ public final class OperationService implements SessionWork {
             try {
                 attempt = one.attempt(views);
             } catch (RuntimeException refused) {
-                // otherwise it could not be resumed when what is missing is there
+                // release the journal, or the operation could not be resumed once the cause is fixed
                 one.closeQuietly();
                 throw refused;
             }
@@ -330,7 +330,7 @@ public final class OperationService implements SessionWork {
         }
     }
 
-    /** Work after which another operation is under way; refused while one is. */
+    /** Runs work that starts an operation. Refuses while another operation is running or unfinished. */
     private CompletionStage<OperationProgress> begin(Callable<OperationProgress> work) {
         return tasks.submit(() -> {
             requireMayChange();

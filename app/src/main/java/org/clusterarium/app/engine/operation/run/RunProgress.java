@@ -14,8 +14,8 @@ import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an operation has come: adds up what its runners tell, one after the other. An attempt is the work of one runner. {@link #at} may be called from
- * any thread, all else only by the code that prepares or runs an attempt.
+ * Adds up the progress of an operation over its attempts. An attempt is the work of one runner.\n{@link #at} may be called from any thread, the other methods only
+ * by the code that prepares or runs an attempt.
  */
 final class RunProgress implements OperationListener {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -23,34 +23,34 @@ final class RunProgress implements OperationListener {
     private final Supplier<OperationState> state;
     private final OperationListener listener;
     private volatile @Nullable Progress latest;
-    /** The progress of earlier attempts, if the last one began by itself. */
+    /** The progress of earlier attempts, if the current one started automatically. */
     private @Nullable Progress earlier;
 
-    /** What was known when the last attempt began. */
+    /** The latest progress at the time when the current attempt started. */
     private @Nullable Progress first;
 
     private volatile boolean runs;
     private volatile long runningSinceNanos;
     private volatile Past past = new Past(0, 0);
 
-    /** What the attempts before have taken and moved. */
+    /** Time spent and keys moved by the finished attempts. */
     private record Past(long nanos, long keys) {}
 
     /**
-     * @param state of the operation while no attempt runs
-     * @param listener hears of all attempts that follow each other by themselves as of one
+     * @param state supplies the operation's state while no attempt runs
+     * @param listener sees attempts that follow each other automatically as a single one
      */
     RunProgress(Supplier<OperationState> state, OperationListener listener) {
         this.state = state;
         this.listener = listener;
     }
 
-    /** The next attempt is one that a person has asked for. */
+    /** The user requested the next attempt, so the listener's counts start from zero. */
     void startsAnew() {
         earlier = null;
     }
 
-    /** The next attempt goes on with the last one by itself. */
+    /** The next attempt continues the last one automatically, so the listener's counts carry over. */
     void goesOn() {
         Progress last = latest;
         earlier = last == null ? null : toTell(last);
@@ -77,7 +77,7 @@ final class RunProgress implements OperationListener {
         listener.progressed(toTell(progress));
     }
 
-    /** Tells what is waited for between two attempts; empty for nothing any more. */
+    /** Reports what the operation waits for between two attempts; empty when the wait is over. */
     void awaits(Optional<Reason> awaited) {
         Progress last = latest;
         if (last != null && !last.awaited().equals(awaited)) {
@@ -91,14 +91,14 @@ final class RunProgress implements OperationListener {
     }
 
     /**
-     * Where the operation stands. Cheap.
+     * The current progress. Cheap to call.
      *
-     * @param problem why it stopped, or could not go on, if no step tells; empty for nothing
+     * @param problem why the operation stopped or could not resume, if no step reports it; otherwise empty
      */
     OperationProgress at(OperationPace pace, Optional<Reason> problem) {
         Progress last = latest;
         boolean isRunning = runs;
-        // only now: an attempt that is over has left its state
+        // read after the running flag: a finished attempt has already stored its final state
         OperationState now = state.get();
         long runsForNanos = isRunning ? System.nanoTime() - runningSinceNanos : 0;
         long elapsed = TimeUnit.NANOSECONDS.toMillis(past.nanos() + runsForNanos);

@@ -15,11 +15,11 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds what the files of this program know to the surveys of a session. The files of a lab know nothing that its session does not. Blocks. */
+/** Adds facts from this program's files (unfinished journals, missing replicas) to the surveys of a session. Labs need none. Blocks. */
 record SessionFiles(SessionAccess session, OperationJournals journals) {
     private static final Logger LOG = LoggerFactory.getLogger(SessionFiles.class);
 
-    /** @param isOperating whether the session itself has an operation that is not over. No other can be open then */
+    /** @param isOperating whether the session itself has an unfinished operation; then no other journal can be open */
     ClusterSurvey addTo(ClusterSurvey survey, boolean isOperating) {
         if (isLab()) {
             return survey;
@@ -29,7 +29,7 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
         return survey.with(new StoredFacts(open, isOperating ? List.of() : missingReplicas(survey)));
     }
 
-    /** Notes what an operation has changed. */
+    /** Updates the stored facts after an operation has finished: forgets the replicas that it detached. */
     void note(OperationState stopped) {
         if (!isLab() && stopped.phase() == OperationPhase.DONE) {
             reader().forgetDetached(stopped.operation().plan());

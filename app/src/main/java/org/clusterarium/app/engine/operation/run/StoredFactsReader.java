@@ -30,7 +30,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     /**
      * The replicas that were seen earlier, and that no master lists now.
      *
-     * @param cutOff that answer, and follow one of the servers that were found
+     * @param cutOff replicas that answer and still follow one of the servers found
      * @param silent {@code host:port} of those that do not answer, or were gone for too long to be given the password
      */
     public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent) {}
@@ -47,10 +47,10 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     }
 
     /**
-     * Asks for the replicas that are absent, and notes which servers belong together now. For servers outside a cluster only.
+     * Probes the replicas that no master lists any more, and stores which servers belong together now. For servers outside a cluster only.
      *
      * @param answering the reachable addresses of the servers that were found
-     * @param hasSentinels whether Sentinels watch the servers. They miss replicas themselves
+     * @param hasSentinels whether Sentinels watch the servers. They detect missing replicas themselves
      */
     public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, boolean hasSentinels) {
         AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
@@ -78,7 +78,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
                 .filter(login -> login.password().length > 0)
                 .isPresent();
         if (hasPassword && !known.wasJustSeen(server)) {
-            // a stranger at its address would get the password
+            // another server may have this address by now, and would get the password
             absent.silent().add(server);
             return;
         }
@@ -91,7 +91,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
                 .isPresent()) {
             absent.cutOff().add(address);
         } else if (reply.text().isPresent()) {
-            // it was given another task
+            // it is now a master, or follows another master
             known.forget(server);
         }
     }

@@ -27,12 +27,12 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Waits for the successors of masters that failed over in the middle of a step.
+ * Waits for replicas to take over from masters that failed in the middle of a step.
  *
- * @param steps as they were carried out, by their numbers
- * @param now the cluster before
- * @param isStopWanted whether an end is wanted
- * @param listener hears which nodes it waits for, and of none at the end
+ * @param steps the steps as they were carried out, by number
+ * @param now the cluster before the failure
+ * @param isStopWanted whether a stop was requested
+ * @param listener receives which node is waited for, and empty at the end
  */
 record SuccessorWatch(
         ClusterGateway gateway,
@@ -40,7 +40,7 @@ record SuccessorWatch(
         ClusterTopology now,
         BooleanSupplier isStopWanted,
         Consumer<Optional<Reason>> listener) {
-    /** Masters with a longer node timeout are not waited for as long as the cluster needs: a person will have looked by then. */
+    /** Cap on the node timeout that is used for the wait. With a longer one, a person will have stepped in before the failover. */
     private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
     /** The time for the votes, which is added to twice the node timeout. */
     private static final long ELECTION_MILLIS = 5_000;
@@ -81,7 +81,7 @@ record SuccessorWatch(
         }
     }
 
-    /** Those of before, and newcomers that get slots: without their views they would count as dead. */
+    /** The nodes to ask for views: the earlier members, and new nodes that get slots. Without their views the new nodes would count as dead. */
     private Stream<NodeAddress> members(Plan plan) {
         Stream<NodeAddress> newcomers = steps.values().stream()
                 .flatMap(step -> step instanceof PlanStep.MoveSlots moved

@@ -38,7 +38,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What an operation that stopped has left at the servers: moves that they go on with by themselves, and copies of keys. Blocks.
+ * Finds and cleans up what a stopped operation left on the servers: running atomic migrations, and copied keys. Blocks.
  *
  * @param now each node as it describes itself
  */
@@ -46,15 +46,15 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Copies that lie at the target of an open slot are of this operation, unless it met keys of others. */
+    /** The options for resuming. Copies at the target of an open slot count as this operation's own, unless it has met foreign keys. */
     RunnerOptions goingOn(RunnerOptions options) {
         return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
                 .withRelayed(unbroken());
     }
 
-    /** Masters whose keys this operation may have copied, and that know best which slots they let go. */
+    /** Masters whose keys this operation may have copied, and that have been masters ever since. Their slot marks are reliable. */
     private Set<NodeId> unbroken() {
-        // a replica that took over does not know the marks of its master, and an epoch of its own tells of that
+        // a replica that took over lacks its master's slot marks; a changed config epoch reveals such a takeover
         return state.operation().before().masters().stream()
                 .filter(master -> state.copies()
                         && now.node(master.id())
@@ -70,7 +70,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 gateway, now.nodes().stream().filter(ClusterNode::isUsable).map(ClusterNode::address));
     }
 
-    /** Moves that the servers go on with. They must end before the operation goes back or is left: otherwise slots would change hands afterwards. */
+    /** The atomic migrations that still run. They must end before a rollback or before the operation is abandoned, or slots would change owner later. */
     Collection<AtomicMove> runningMoves() {
         Map<NodeId, AtomicMove> running = new TreeMap<>();
         Stream.of(StepStatus.BEGUN, StepStatus.INTERRUPTED, StepStatus.FAILED)
@@ -84,7 +84,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         return running.values();
     }
 
-    /** Cancels them, and waits until they have ended one way or the other. Returns why some may go on. */
+    /** Cancels the migrations and waits until they have ended. Returns a reason for each one that may still run. */
     List<Reason> cancel(Collection<AtomicMove> running) {
         List<Reason> left = new ArrayList<>();
         long end = System.nanoTime() + TIMEOUT_NANOS;
@@ -118,10 +118,10 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     }
 
     /**
-     * Deletes copies of keys whose slots the source has not let go, and closes the slots. A later repair would take the copies for keys on their way, and
-     * bring back what clients have deleted meanwhile.
+     * Deletes copies of keys whose slots the source has not handed over, and closes the slots. A later repair would take the copies for migrating keys, and bring
+     * back what clients have deleted meanwhile.
      *
-     * @return what stays half done although it should not
+     * @return what could not be cleaned up
      * @throws RefusedException if there are copies, and the mode does not permit it
      */
     List<Reason> removeCopies() {
@@ -141,7 +141,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 staying.add(Reason.of(PlanObstacle.COPIES_STAY, open.toString(), target, refused.reason()));
             }
         });
-        // with the copies go the marks of their slots
+        // ask for fresh views: removing the copies has also closed their slots
         return Stream.concat(RecoveryAdvisor.advise(state, views()).left().stream(), staying.stream())
                 .toList();
     }

@@ -6,7 +6,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
-/** {@link PlanStep.AddSlots}. Slots that the node has already are left out; slots of others are refused by it. */
+/** {@link PlanStep.AddSlots}. Skips slots that the node already owns; the node refuses slots that others own. */
 final class AddSlotsStep extends SlotTableStep {
     AddSlotsStep(PlanStep.AddSlots step) {
         super(step.node(), step.slots());

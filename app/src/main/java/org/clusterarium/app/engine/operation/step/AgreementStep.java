@@ -28,9 +28,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * {@link PlanStep.AwaitAgreement}: asks all nodes again and again until those that answer are all members, name the same owners of all slots, and
- * serve. Newcomers that were never in a cluster are introduced to nodes that have not heard of them, because gossip alone takes seconds. Others meet their
- * contact again and again and leave the rest to gossip: after CLUSTER FORGET, nodes that are told to meet from both sides accept each other for a moment.
+ * {@link PlanStep.AwaitAgreement}: polls all nodes until those that answer are all members, agree on the slot owners, and serve requests.
+ * Brand-new nodes are introduced directly to nodes that do not know them, because gossip alone takes seconds.
+ * Other nodes only repeat MEET with their contact: after CLUSTER FORGET, a MEET from both sides makes nodes accept each other for just a moment.
  */
 final class AgreementStep implements Step {
     /** The bus usually needs a few milliseconds. */
@@ -38,10 +38,10 @@ final class AgreementStep implements Step {
 
     private static final long SILENCE_SECONDS = 10;
 
-    /** Longer than the minute in which a node refuses one that it was told to forget. */
+    /** Longer than the one-minute ban after CLUSTER FORGET. */
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** After so long no message of the bus can still be on its way. */
+    /** After this time, a cluster bus message that has not arrived counts as lost. */
     private static final long LOST_MILLIS = 300;
 
     private static final long INTRODUCE_AGAIN_MILLIS = 1_000;
@@ -50,12 +50,12 @@ final class AgreementStep implements Step {
     private static final long REFUSAL_SECONDS = 3;
 
     /**
-     * Nodes that refuse another accept it for a moment when it meets them, up to three seconds on a busy machine. Then a PING of another node that refuses it
-     * tells them again (seen on Valkey 9.1 and redis 7.0). PINGs come at least every half node timeout, 7.5 s by default.
+     * How long the agreement must hold. After a MEET, nodes accept a banned node for a moment, up to three seconds on a busy machine.
+     * Then a PING from another node renews the ban (seen on Valkey 9.1 and redis 7.0). PINGs come at least every half node timeout, 7.5 s by default.
      */
     private static final Duration LASTING = Duration.ofSeconds(10);
 
-    /** At once; in large clusters gossip does the rest. */
+    /** Maximum MEET commands per round; in large clusters gossip does the rest. */
     private static final int MAX_INTRODUCTIONS = 64;
 
     static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
@@ -65,16 +65,16 @@ final class AgreementStep implements Step {
     private final List<NodeId> departed;
     private final Set<NodeId> fresh;
 
-    /** Who has the moved slots when all is done. */
+    /** The moved slots by their final owner. */
     private final Map<NodeId, SlotSet> owners = new TreeMap<>();
 
-    /** The contact of each node: of a newcomer a member, of a member a node that it does not know any more. */
+    /** The node that each node is told to MEET: a member for a new node, or a forgotten node for a member. */
     private final Map<NodeId, NodeId> contacts = new TreeMap<>();
 
     /** Dead nodes whose slots may stay without a living owner. */
     private final List<NodeId> givenUp;
 
-    /** Whether a newcomer that gets slots may have been removed before. */
+    /** Whether a new node that gets slots may still be banned after an earlier removal. */
     private final boolean mayBeRefused;
 
     /** When the nodes were last introduced to each other, since the step began. */
@@ -96,9 +96,9 @@ final class AgreementStep implements Step {
                 owners.merge(move.target(), move.slots(), SlotSet::plus);
             }
         }
-        // a repair mends what it can, and has told before which nodes it leaves as they are
+        // a repair fixes what it can, and has already reported which nodes it leaves as they are
         boolean givesUp = context.plan().kind() == PlanKind.FIX || contacts.isEmpty() && owners.isEmpty();
-        // removed nodes are looked for, dead or not
+        // removed nodes must vanish from all views, dead or not
         givenUp = context.routes().dead().stream()
                 .filter(node -> givesUp && !departed.contains(node))
                 .toList();
@@ -171,7 +171,7 @@ final class AgreementStep implements Step {
         }
     }
 
-    /** The plan has succeeded even if a server refuses these. Then the check names the replica. */
+    /** Commands that point replicas of replicas at a master. If a server refuses, the plan still succeeds and the cluster check names the replica. */
     private List<Question> correctionsOfReplicas(List<NodeView> views) {
         return PlanStep.Replicate.ofSubReplicas(MergedView.of(views)).stream()
                 .filter(repair -> !departed.contains(repair.master()))
@@ -188,7 +188,7 @@ final class AgreementStep implements Step {
         return new NodeView(view.observer(), view.topology().with(others));
     }
 
-    /** A node that we cannot reach is no obstacle after a while, unless it may refuse a newcomer without our noticing. */
+    /** The nodes that must answer. After a while unreachable nodes are ignored, unless one of them could refuse a new node unnoticed. */
     private List<NodeId> expected(List<NodeView> views, long seconds) {
         if (!contacts.isEmpty() || seconds < SILENCE_SECONDS) {
             return nodes;
@@ -196,7 +196,7 @@ final class AgreementStep implements Step {
         return views.stream().map(NodeView::observer).toList();
     }
 
-    /** A node that has just joined refuses commands for a moment, though all slots have owners. */
+    /** Names a node whose cluster state is not ok. One that has just joined refuses commands for a moment, although all slots have owners. */
     private Optional<Reason> notServing(List<NodeView> views, List<NodeReply> states) {
         if (!MergedView.of(views).coveredSlots().equals(SlotSet.ALL)) {
             return Optional.empty();
@@ -212,7 +212,7 @@ final class AgreementStep implements Step {
         return Optional.empty();
     }
 
-    /** A node that had forgotten it more than a minute before the others learns of it from them again. */
+    /** Repeats CLUSTER FORGET where a removed node is listed again. A node whose one-minute ban has expired relearns it from the others. */
     private void forgetAgain(List<NodeView> views) {
         for (NodeId node : departed) {
             views.stream()
@@ -231,7 +231,7 @@ final class AgreementStep implements Step {
                 .forEach(meeting -> context.gateway().send(meeting.node(), meeting.command()));
     }
 
-    /** In the direction of the plan: a repair lets members meet the stranger. */
+    /** The MEET that joins two nodes, in the plan's direction: a repair lets members meet the stranger. Empty if none applies. */
     private Optional<Question> meeting(NodeId stranger, NodeId other) {
         if (fresh.contains(stranger) || other.equals(contacts.get(stranger))) {
             return Optional.of(new Question(context.addressOf(stranger), MeetStep.command(context.addressOf(other))));
@@ -242,8 +242,8 @@ final class AgreementStep implements Step {
     }
 
     /**
-     * Slots that went to and fro within milliseconds may have no owner: the last one has let them go, and the next one believed an old message of
-     * his that came late ({@code cluster.c}, clusterUpdateSlotsConfigWith). They are unclaimed, so the next one is told again.
+     * Repeats SETSLOT NODE for moved slots that no master claims. This can happen to slots that moved back and forth within milliseconds:\nthe old owner released
+     * them, and the new one believed a late, stale message from it ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      */
     private void tellAgain(List<NodeView> views) {
         List<ClusterNode> masters = views.stream()

@@ -24,17 +24,17 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * A move of slots that the servers do themselves. Who owns the slots is believed more than what the server says of its task: lists of tasks are
- * lost when it restarts. So each round begins by asking for the owners, and a task that an earlier process began is found again.
+ * Moves slots by the servers' atomic slot migration. Slot ownership is trusted over the task status, because a restart loses the task list.
+ * So each round first asks for the owners. A task that an earlier process started is picked up again.
  */
 final class AtomicSlotMigrationStep implements Step {
-    /** Without progress: a node may still be at its last task, or word of an owner may have to come to it first. */
+    /** Timeout without progress. A node may still be busy with its last task, or may not have learned of an owner yet. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A server that begins anew by itself does so each second. */
+    /** Maximum retries by the server itself, which retries once per second. */
     private static final int MAX_RETRIES = 10;
 
-    /** How often this step starts a task, if the servers give up for a reason that may pass. */
+    /** Maximum number of times this step starts a task after transient failures. */
     private static final int MAX_STARTS = 50;
 
     private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
@@ -48,7 +48,7 @@ final class AtomicSlotMigrationStep implements Step {
 
     private int starts;
 
-    /** Whether the servers may be at it: then a stop waits for its end. */
+    /** Whether a migration task may be running. A stop then waits for it to end. */
     private boolean mayRun;
 
     private boolean isCancelled;
@@ -150,7 +150,7 @@ final class AtomicSlotMigrationStep implements Step {
         }
     }
 
-    /** Returns false if the server has refused for a reason that may pass. Without a reply the task may have begun. */
+    /** Starts a task; returns false after a transient refusal. Without a reply it returns true, because the task may have started. */
     private boolean start(StepIo io, Deadline deadline) {
         keysToMove = countKeys(io, whole.source());
         keysOfTargetBefore = keys(io.ask(whole.target(), KEYSPACE));
@@ -217,7 +217,7 @@ final class AtomicSlotMigrationStep implements Step {
         }
     }
 
-    /** Asks the other end, which may know better. Returns a reason that may pass, and throws {@link RefusedException} for any other. */
+    /** Finds why the task failed, also asking the other end. Returns a transient reason, and throws {@link RefusedException} for any other. */
     private Reason whyFailed(StepIo io, ServerTask ours) {
         Optional<ServerTask> theirs = named(ServerTask.list(io.ask(move.otherNode(), move.poll())), ours.name());
         Stream<Reason> more = theirs.filter(task -> !task.message().equals(ours.message())).stream()
@@ -236,7 +236,7 @@ final class AtomicSlotMigrationStep implements Step {
         return words;
     }
 
-    /** Waits for the next attempt while there is hope. */
+    /** Waits for the next attempt, or fails when the attempts or the time are used up. */
     private void retry(StepIo io, Deadline deadline, Reason complaint) {
         if (starts >= MAX_STARTS) {
             throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
@@ -247,7 +247,7 @@ final class AtomicSlotMigrationStep implements Step {
         }
     }
 
-    /** INFO counts the keys that CLUSTER MIGRATION is importing. MIGRATESLOTS hides them. */
+    /** Estimates the progress from the target's key count. INFO counts keys that CLUSTER MIGRATION is importing; MIGRATESLOTS hides them. */
     private void estimate(StepIo io) {
         if (driver == MoveDriver.CLUSTER_MIGRATION && movedKeys < keysToMove) {
             long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE)))

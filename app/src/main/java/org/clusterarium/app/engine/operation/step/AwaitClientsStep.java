@@ -9,10 +9,11 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 
 /**
- * {@link PlanStep.AwaitClients}: the server counts how often it has answered MOVED. Clients that read the whole slot map ask once, others once for each slot.
+ * {@link PlanStep.AwaitClients}: waits until the server's count of MOVED replies stops growing.
+ * Clients that reload the whole slot map cause one MOVED, others one for each slot.
  */
 record AwaitClientsStep(PlanStep.AwaitClients step) implements Step {
-    /** So long without such an answer means that clients know better. */
+    /** After this long without a MOVED reply, the clients count as having the new slot map. */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
     private static final NodeCommand ERRORS = NodeCommand.of("INFO", "errorstats");

@@ -11,13 +11,13 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.AwaitReplica}. Copying a big master takes its time: only a link that stays down without a copy under way is a failure. */
+/** {@link PlanStep.AwaitReplica}. A full sync of a big master takes time, so the step fails only if the link stays down with no sync in progress. */
 record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * A replica that its master does not let in begins anew each second, and says for a part of it that it copies (seen on redis 7.0: a third of the
-     * polls). One that says so for longer than this really copies.
+     * A sync that is reported for longer than this is real. A replica that its master rejects retries every second,\nand reports a sync in progress for part of that
+     * time (seen on redis 7.0: a third of the polls).
      */
     private static final Duration SYNC_ATTEMPT = Duration.ofSeconds(2);
 
@@ -62,7 +62,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         return new Question(context.addressOf(node), StepIo.INFO);
     }
 
-    /** @param attempt is restarted whenever the replica does not copy */
+    /** Whether a full sync has been in progress for longer than {@link #SYNC_ATTEMPT}. Restarts {@code attempt} whenever none is. */
     private static boolean isCopying(Optional<NodeInfo> replica, Optional<NodeInfo> master, Deadline attempt) {
         boolean isShutOut = master.filter(info -> info.replicas().isEmpty()).isPresent();
         if (isShutOut || replica.filter(NodeInfo::synchronising).isEmpty()) {

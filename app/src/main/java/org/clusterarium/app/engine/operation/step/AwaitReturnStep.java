@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.AwaitReturn}. Outside a cluster only the servers themselves can tell: they answer and have loaded their data. */
+/** {@link PlanStep.AwaitReturn}. Outside a cluster, a server counts as back when it answers and has loaded its data. */
 record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implements Step {
     @Override
     public void needs(RequiredRights rights) {
@@ -36,7 +36,7 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
         }
     }
 
-    /** Why the first node that is not back is not back. */
+    /** Why the first missing node is not back yet; empty if all are back. */
     private Optional<Reason> absence(StepIo io) {
         List<NodeId> nodes = step.nodes();
         List<NodeAddress> members = context.isCluster() ? context.members() : List.of();
@@ -71,7 +71,7 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
         }
     }
 
-    /** A node that is alone may not know its own host. */
+    /** Whether an isolated node has this address. Such a node may not know its own host, and then only the port is compared. */
     private static boolean isAt(ClusterNode alone, NodeAddress address) {
         String host = alone.address().host();
         return alone.address().port() == address.port() && (host.isEmpty() || host.equals(address.host()));

@@ -75,7 +75,7 @@ final class BackupStep {
             });
         }
 
-        /** @throws RefusedException if slots have changed hands since the first copy was made, or are on their way: their keys may be in no copy */
+        /** @throws RefusedException if slots have changed owner since the first shard was saved, or are migrating: their keys may be in no file */
         private static ClusterTopology unmoved(ClusterTopology before, List<NodeView> views) {
             ClusterTopology now = MergedView.of(views);
             boolean isOpen =

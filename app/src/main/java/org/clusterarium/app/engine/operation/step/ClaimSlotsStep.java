@@ -9,8 +9,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * {@link PlanStep.ClaimSlots}. The connection is shared with observers, so that a transaction is out of the question; instead the
- * node is looked at afterwards, and told again if word of another owner came in between.
+ * {@link PlanStep.ClaimSlots}. MULTI cannot be used, because observers share the connection.
+ * Instead the node's view is checked afterwards, and the commands are repeated if gossip about another owner came in between.
  */
 final class ClaimSlotsStep extends SlotTableStep {
     private static final NodeCommand BUMP = NodeCommand.of("CLUSTER", "BUMPEPOCH");
@@ -48,7 +48,7 @@ final class ClaimSlotsStep extends SlotTableStep {
         return commands;
     }
 
-    /** Without a later epoch than that of the others no node would believe it. Word of another may have come before it had one. */
+    /** Claims the slots, bumps the epoch so that other nodes accept the claim, then claims again: gossip may have overridden it before the bump. */
     @Override
     public void run(StepIo io) {
         super.run(io);

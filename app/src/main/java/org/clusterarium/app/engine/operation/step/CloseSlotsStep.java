@@ -6,8 +6,8 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * {@link PlanStep.CloseSlots}. It is sent once even if the slots are not open at the master itself: its replicas may hold them for open, and hear of it
- * from their master only (Valkey 8).
+ * {@link PlanStep.CloseSlots}. SETSLOT STABLE is sent once even if the master has no open slots.
+ * Its replicas may still show them as open, and only their master can close them there (Valkey 8).
  */
 final class CloseSlotsStep extends SlotTableStep {
     private boolean wasSent;

@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /**
  * The steps that are one command to one server.
  *
- * @param complaint about the reply to the first command; empty if it was carried out, now or before
+ * @param complaint turns the reply to the first command into a failure reason; empty if it was carried out, now or before
  */
 record CommandStep(
         NodeAddress server,
@@ -24,7 +24,7 @@ record CommandStep(
         List<String> rights,
         Function<NodeReply, Optional<Reason>> complaint)
         implements Step {
-    /** A node that has an epoch already refuses, and needs no other. */
+    /** Sets the config epoch. A refusal counts as success: the node already has an epoch, and needs no other. */
     static Step of(StepContext context, PlanStep.SetConfigEpoch step) {
         NodeCommand command = NodeCommand.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(step.epoch()));
         return new CommandStep(
@@ -64,7 +64,7 @@ record CommandStep(
         return sentinel(step.sentinel(), "", "SET", step.name(), step.option(), step.value());
     }
 
-    /** @param alreadyDone in the error of a Sentinel that has done it before; empty if none says so */
+    /** @param alreadyDone text in the error reply that means the command was carried out before; empty if there is no such error */
     private static Step sentinel(NodeAddress sentinel, String alreadyDone, String... words) {
         return new CommandStep(sentinel, List.of(NodeCommand.of("SENTINEL", words)), List.of(), reply -> {
             boolean isDone =

@@ -44,9 +44,9 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         return NodeCommand.of("CONFIG", "SET", step.parameter(), value);
     }
 
-    /** Also if a stop is wanted: the node must not be left with a value that harms it. */
+    /** Watches the node for harm from the new value, and undoes it if needed. Ignores stop requests, so that no harmful value stays set. */
     private void watch(StepIo io, SettingTrial trial) {
-        // one poll of each node but the first keeps a large cluster quick
+        // only the first node is watched for a while; one poll of each other node keeps a large cluster quick
         boolean isFirst = io.context().plan().steps().getFirst().equals(step);
         for (long left = isFirst ? SettingTrial.WATCH_MILLIS : 0; ; left -= StepIo.POLL_INTERVAL.toMillis()) {
             Optional<Reason> harm = trial.harm(io.ask(step.node(), SettingTrial.QUESTIONS));
@@ -71,7 +71,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
                 harm);
     }
 
-    /** A server that starts with {@code appendonly yes} and without that file has no keys. So the option is saved only after the file. */
+    /** Waits until the AOF is written, before the option is saved. A server that starts with {@code appendonly yes} and no AOF has no keys. */
     private void awaitAof(StepIo io) {
         Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
         while (true) {
@@ -89,7 +89,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         }
     }
 
-    /** Sends CONFIG REWRITE, and returns what has become of it. */
+    /** Sends CONFIG REWRITE, and returns the outcome. */
     private Verification rewrite(StepIo io) {
         InfoReply info = InfoReply.of(io.ask(step.node(), StepIo.INFO));
         Set<WriteObstacle> found = NodeInfo.of(info).obstacles();

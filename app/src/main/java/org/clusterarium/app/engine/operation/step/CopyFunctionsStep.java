@@ -13,8 +13,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 
 /**
- * {@link PlanStep.CopyFunctions}, by their source code: what FUNCTION DUMP gives is read by servers of the same or a later version only. A library of
- * the same name that a person has loaded at the newcomer stays, and is told.
+ * {@link PlanStep.CopyFunctions}. Copies source code, because only the same or a later version can read FUNCTION DUMP.
+ * If the new node has a different library of the same name, it is kept and the step fails naming it.
  */
 record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
     @Override

@@ -30,16 +30,16 @@ final class DataFile {
         this.node = node;
     }
 
-    /** Lets a node that has left its cluster write its file anew where it must, and waits for that. */
+    /** Makes a node that has left its cluster rewrite its data file if needed, and waits for that. */
     void renew() {
         beginRenewal(false);
         awaitWritten();
     }
 
     /**
-     * Lets a node that is in no cluster begin to write its file anew, where it must.
+     * Starts BGREWRITEAOF or BGSAVE on a node that is in no cluster, if its data file is outdated.
      *
-     * @param isJoining whether the step fails if the node refuses, and would leave the cluster again
+     * @param isJoining if true, the step fails when the node refuses and its AOF would repeat the RESET
      */
     void beginRenewal(boolean isJoining) {
         while (true) {
@@ -62,7 +62,7 @@ final class DataFile {
                 }
                 return;
             }
-            // the one that is under way may have begun before the reset
+            // the save or rewrite in progress may have started before the reset
             io.sleep(StepIo.POLL_INTERVAL);
         }
     }

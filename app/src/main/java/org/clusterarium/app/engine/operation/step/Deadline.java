@@ -39,7 +39,7 @@ final class Deadline {
     }
 
     /**
-     * Waits so long for the next attempt, at a safe point.
+     * Waits for {@code pause} before the next attempt, at a safe point.
      *
      * @throws RefusedException with this reason if the time is over
      */

@@ -9,7 +9,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 
-/** {@link PlanStep.DeleteCopies}. Each key is deleted only after the owner has told its own value. */
+/** {@link PlanStep.DeleteCopies}. Each key is deleted only after the owner has returned its own value for it. */
 record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {
     @Override
     public void needs(RequiredRights rights) {

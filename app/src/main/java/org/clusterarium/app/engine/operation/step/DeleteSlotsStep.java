@@ -9,7 +9,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
-/** {@link PlanStep.DeleteSlots}, after a look that no key lies in them. */
+/** {@link PlanStep.DeleteSlots}. First checks that the slots hold no keys. */
 final class DeleteSlotsStep extends SlotTableStep {
     DeleteSlotsStep(PlanStep.DeleteSlots step) {
         super(step.node(), step.slots());

@@ -12,9 +12,9 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * What the replica, the old master and the Sentinels say at one moment of a failover.
+ * One poll of the replica, the old master and the Sentinels during a failover.
  *
- * @param replies to the {@link #questions}
+ * @param replies the replies to the {@link #questions}
  */
 record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> replies) {
     private static final String IDLE = "no-failover";
@@ -28,12 +28,12 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
                 .toList();
     }
 
-    /** Empty if the replica does not answer. The Sentinel ends all connections to a server whose role it changes. */
+    /** The replica's INFO; empty if it does not answer. A Sentinel closes all connections to a server whose role it changes. */
     Optional<NodeInfo> ofReplica() {
         return replies.get(0).text().map(NodeInfo::parse);
     }
 
-    /** Empty if the old master does not answer. */
+    /** The old master's INFO; empty if it does not answer. */
     Optional<NodeInfo> ofMaster() {
         return replies.get(1).text().map(NodeInfo::parse);
     }
@@ -56,7 +56,7 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
         return ofReplica().filter(NodeInfo::master).isPresent();
     }
 
-    /** Whether the replica or any Sentinel tells of a new master. */
+    /** Whether the replica or any Sentinel reports a new master. */
     boolean isPromoted() {
         return isReplicaMaster() || named().stream().anyMatch(place -> !isSame(place, master));
     }
@@ -71,7 +71,7 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
                 >= ofMaster().orElseThrow().replicationOffset();
     }
 
-    /** Whether the old master lets its writers wait for a coordinated failover. */
+    /** Whether the old master has paused writes for a coordinated failover. */
     boolean isMasterFailingOver() {
         return !InfoReply.of(replies.get(1))
                 .text("master_failover_state")

@@ -16,8 +16,8 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * {@link PlanStep.Failover}. A replica that took over some node timeouts ago gets no votes for it again, and its master waits in vain for five seconds. So an
- * agreed failover that is not over within a second is made without votes: the master's clients wait until the replica has everything, then it takes over.
+ * {@link PlanStep.Failover}. A replica that took over within the last few node timeouts gets no votes again, and its master waits in vain for five seconds.
+ * So an orderly failover that lasts more than a second is done without votes: writes are paused until the replica has caught up, then it takes over.
  */
 record FailoverStep(StepContext context, PlanStep.Failover step) implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -28,7 +28,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     private static final Duration VOTES = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** If the replica does not have everything by then, the master's clients go on. */
+    /** If the replica has not caught up within this time, the master's writes are unpaused. */
     private static final Duration CATCH_UP = Duration.ofSeconds(4);
 
     @Override
@@ -55,8 +55,8 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     }
 
     /**
-     * Asks for votes. Redis counts the votes of an earlier election again if a replica takes over twice within some node timeouts. Without a new epoch the others
-     * take that back, and what it acknowledged meanwhile is lost: findings/failover-back-and-forth-loses-writes.sh.
+     * Sends BUMPEPOCH and FAILOVER. Redis reuses the votes of an earlier election if a replica takes over twice within a few node timeouts.
+     * Without a new epoch the other nodes revert that, and acknowledged writes are lost: findings/failover-back-and-forth-loses-writes.sh.
      */
     private void attempt(StepIo io) {
         NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
@@ -69,7 +69,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         }
     }
 
-    /** The master's writers wait until all nodes know the new master: what it accepted before then would be lost. */
+    /** Takes over without votes. The master's writes stay paused until all nodes know the new master, because they would otherwise be lost. */
     private void takeOverInPause(StepIo io) {
         try (WritePause pause = new WritePause(io, step.master(), PAUSE)) {
             Optional<NodeInfo> master = pause.begin() ? io.info(step.master()) : Optional.empty();
@@ -90,7 +90,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 .isPresent();
     }
 
-    /** Without the views of nodes that were told to forget the replica. They learn of it again in a minute. */
+    /** The members' views, except those of nodes that were told to forget the replica. They learn of it again in a minute. */
     private List<ClusterTopology> views(StepIo io) {
         return io.views(context.members()).stream()
                 .map(NodeView::topology)
@@ -102,7 +102,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         return step.mode() == FailoverMode.ORDERLY;
     }
 
-    /** Masters that do not know yet whose replica it is give it no votes. */
+    /** Whether this view shows the replica following its master. A master that does not know this yet gives it no vote. */
     private boolean isReady(ClusterTopology view) {
         return !isOrderly() || view.follows(step.replica(), step.master());
     }

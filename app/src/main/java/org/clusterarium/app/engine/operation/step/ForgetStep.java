@@ -15,11 +15,11 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * {@link PlanStep.Forget}: all are told at once, and nodes that could not be told are told again, as long as the first ones are still banned from
- * learning of the node. Then no node may know it any more.
+ * {@link PlanStep.Forget}: sends CLUSTER FORGET to all nodes at once, and retries where it failed while the ban on the first nodes lasts.
+ * Then verifies that no node lists the forgotten node.
  */
 record ForgetStep(PlanStep.Forget step) implements Step {
-    /** Some seconds less than the ban, for the way. */
+    /** The duration of the ban, less a few seconds for latency. */
     private static final Duration TIMEOUT =
             Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
 
@@ -45,7 +45,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
         }
     }
 
-    /** Sends CLUSTER FORGET to the untold nodes, and takes those out that accept it. Returns the last refusal. */
+    /** Sends CLUSTER FORGET to the pending nodes, and removes those that accept it from the set. Returns the last refusal. */
     private Optional<Reason> forget(StepIo io, Set<NodeId> untold) {
         List<NodeId> nodes = step.by().stream().filter(untold::contains).toList();
         List<NodeReply> replies =
@@ -65,7 +65,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
         return reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node");
     }
 
-    /** Adds the nodes that have learnt of the node again to the untold ones. Returns why the step is not done. */
+    /** Adds the nodes that list the forgotten node again to the pending ones. Returns why the step is not done. */
     private Optional<Reason> verify(StepIo io, Set<NodeId> untold) {
         List<NodeView> views =
                 io.views(step.by().stream().map(io.context()::addressOf).toList());

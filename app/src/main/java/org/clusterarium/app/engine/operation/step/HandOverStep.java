@@ -9,21 +9,18 @@ import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
-/**
- * {@link PlanStep.HandOver}: notes how the servers are, then waits for the person who works on them. Meanwhile it notes servers that start without
- * their keys.
- */
+/** {@link PlanStep.HandOver}: records the servers' state, then waits for the user who works on them. Meanwhile it records servers that restart empty. */
 record HandOverStep(PlanStep.HandOver step) implements Step {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     @Override
     public void needs(RequiredRights rights) {
-        // a server that tells nothing is handed over all the same
+        // no rights needed: a server that reports nothing is handed over anyway
     }
 
     @Override
     public void run(StepIo io) {
-        // since a note from before an interruption, a server may have been restarted
+        // keep the notes from before an interruption: a server may have been restarted since
         List<Noted> known = new ArrayList<>(io.context().notes());
         List<NodeId> unknown = step.nodes().stream()
                 .filter(node -> known.stream().noneMatch(note -> note.node().equals(node)))

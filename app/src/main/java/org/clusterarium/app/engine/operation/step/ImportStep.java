@@ -24,11 +24,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@link PlanStep.ImportKeys}: the source is scanned, and sends what was found to the owners of the slots.
- */
+/** {@link PlanStep.ImportKeys}: scans the source, and sends its keys by MIGRATE to the owners of their slots. */
 final class ImportStep implements Step {
-    /** Few enough that they fit into one piece of commands even if each goes alone. */
+    /** Keys per SCAN. Few enough to fit into one pipeline even if each key needs its own MIGRATE. */
     private static final int SCANNED = 500;
 
     private static final int MAX_ATTEMPTS = 50;
@@ -51,7 +49,7 @@ final class ImportStep implements Step {
         replaces = step.replace() || context.options().move().replace();
     }
 
-    /** Some keys of one owner, as they are sent. */
+    /** Keys for one owner that are sent in one MIGRATE. */
     private record Batch(NodeId owner, List<byte[]> keys) {}
 
     @Override
@@ -257,7 +255,7 @@ final class ImportStep implements Step {
         return batches;
     }
 
-    /** The owner has changed, or is busy, or the answer came late: then the same keys are sent again. */
+    /** Whether to send the same keys again: the owner has changed or is busy, or the reply timed out. */
     private static boolean isTransient(NodeReply trouble) {
         return Outcome.of(trouble) == Outcome.TRY_AGAIN
                 || List.of("MOVED", "ASK", "IOERR").contains(MigrateCommand.errorCode(trouble));

@@ -25,13 +25,13 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param missing keys that the cluster does not have
  * @param same keys that it has with the same value
- * @param trouble the reply of a server that could not be asked; then the lists mean nothing
+ * @param trouble the reply of a server that could not be queried; if present, the lists are not valid
  */
 record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> trouble) {
-    /** Values are compared here, and some are large. */
+    /** Keys compared per batch. Kept small, because their values are fetched and some are large. */
     private static final int COMPARED_TOGETHER = 50;
 
-    /** In this order, because DUMP counts as a use. */
+    /** OBJECT IDLETIME must come first, because DUMP counts as an access. */
     private static final List<String> AGE_AND_VALUE = List.of("OBJECT IDLETIME", "DUMP");
 
     /** Asks the source and the cluster about the keys of one import. */
@@ -58,7 +58,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             return found;
         }
 
-        /** Adds the keys to what was found. Returns the reply of a server that did not tell a value. */
+        /** Compares the keys' values and adds each key to the matching list. Returns the reply of a server that failed to return a value. */
         private Optional<NodeReply> compare(List<byte[]> keys, KeyClashes found) {
             CompletableFuture<List<NodeReply>> asked =
                     io.sendIn(step.database(), step.source(), commands(keys, AGE_AND_VALUE));
@@ -81,7 +81,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             return Optional.empty();
         }
 
-        /** Asks several things about each key where the cluster keeps it, all owners at once. The replies have the order of the keys. */
+        /** Sends these commands for each key to its owner, to all owners in parallel. The replies are in the order of the keys. */
         private List<List<NodeReply>> askOwners(List<byte[]> keys, List<String> questions) {
             Map<NodeAddress, List<byte[]>> byOwner =
                     keys.stream().collect(Collectors.groupingBy(ownerOf, LinkedHashMap::new, Collectors.toList()));

@@ -16,13 +16,13 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * {@link PlanStep.Meet}. A handshake that is not over within the node timeout is forgotten ({@code cluster.c}, clusterCron), without a word to the node that
- * asked for it: so it is asked for until the node knows the other.
+ * {@link PlanStep.Meet}. Repeats CLUSTER MEET until the nodes know each other.
+ * A server silently drops a handshake that is not complete within the node timeout ({@code cluster.c}, clusterCron).
  */
 record MeetStep(PlanStep.Meet step) implements Step {
     private static final Duration MEET_INTERVAL = Duration.ofSeconds(1);
 
-    /** The bus port is named only where it is not the usual one: servers before 4.0 know no third argument. */
+    /** The CLUSTER MEET command. It names the bus port only if that is not the default, because servers before 4.0 accept no third argument. */
     static NodeCommand command(NodeAddress other) {
         String port = Integer.toString(other.port());
         boolean isUsual = other.busPort() == 0 || other.busPort() == other.port() + NodeAddress.BUS_PORT_OFFSET;
@@ -51,7 +51,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
         file.awaitWritten();
     }
 
-    /** CLUSTER RESET keeps the epoch unless it gives a new id: no node can have been told to forget one whose epoch is 0. */
+    /** Marks the node as brand-new if its epoch is 0. No node can have banned it then, because CLUSTER RESET keeps the epoch unless it changes the id. */
     private void noteFresh(StepIo io) {
         NodeReply state = io.ask(step.node(), AgreementStep.STATE);
         if (state.text()
@@ -87,7 +87,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
         }
     }
 
-    /** Both must list each other and be linked: the bus port of one of them may be closed to the other, or one may refuse the other for a minute. */
+    /** What is missing until both nodes list each other and are linked. A bus port may be blocked, or one node may ban the other for a minute. */
     private Optional<Membership.Lack> lack(StepIo io) {
         List<NodeAddress> both =
                 List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));

@@ -26,16 +26,17 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The keys that leave one source, of all steps that move slots away from it. While the source carries a MIGRATE out it serves no client, so each has as
- * many keys as are moved unnoticed, and they leave in turn ({@link org.clusterarium.model.deployment.ClusterGateway#sendInTurn}), a few as one
- * batch, with the next batch waiting here, so that the source need never wait for us. A target that hangs keeps the source waiting only once: what
- * else there is for it goes back to its mover. Belongs to the thread of the runner.
+ * The MIGRATE queue of one source, shared by all steps that move slots away from it. For the runner's thread only.
+ * MIGRATE blocks the source, so each has few enough keys to go unnoticed, and they are sent one at a time
+ * ({@link org.clusterarium.model.deployment.ClusterGateway#sendInTurn}).
+ * They are grouped in batches, with the next batch ready, so that the source never waits for us.
+ * A hanging target blocks the source only once: its other requests are returned unsent.
  */
 final class MigrateQueue {
-    /** MIGRATE commands that leave together. */
+    /** Maximum MIGRATE commands in one batch. */
     static final int MAX_IN_BATCH = 64;
 
-    /** Batches that are given away at once: one is at the source, and the other waits for its end. */
+    /** Maximum batches in flight: one runs at the source, and the other waits for it. */
     private static final int MAX_BATCHES = 2;
 
     private final ClusterGateway gateway;
@@ -45,11 +46,11 @@ final class MigrateQueue {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private BatchSize size = BatchSize.FIRST;
     private int batches;
-    /** Ends with the last batch that was given away; whether all of it was carried out. */
+    /** Completes when the last submitted batch has ended; true if the next batch may be sent. */
     private CompletionStage<Boolean> before = CompletableFuture.completedStage(true);
 
     private boolean isTimed;
-    /** Targets that gave no answer in time, and no sign of life since. */
+    /** Targets that timed out and have not replied since. */
     private final Set<NodeId> silent = new TreeSet<>();
 
     private record Waiting(Request request, NodeId target, Consumer<NodeReply> heard) {}
@@ -67,12 +68,12 @@ final class MigrateQueue {
         return new BatchSize(size.limits(), keys, size.timeoutMillis());
     }
 
-    /** @param heard is told the answer by the runner's thread */
+    /** @param heard receives the reply, on the runner's thread */
     void add(Request request, NodeId target, Consumer<NodeReply> heard) {
         waiting.add(new Waiting(request, target, heard));
     }
 
-    /** What a target has answered to a request that carries no keys. */
+    /** Records a target's reply to a request without keys, to track whether the target is responsive. */
     void heard(NodeId target, NodeReply answer) {
         if (MigrateCommand.isTimeout(answer)) {
             silent.add(target);
@@ -97,7 +98,7 @@ final class MigrateQueue {
         }
     }
 
-    /** As many keys as the pace permits, but at least one MIGRATE. */
+    /** Takes the next batch from the queue: as many keys as the pace permits, but at least one MIGRATE. */
     private static List<Waiting> batch(Queue<Waiting> waiting, int maxKeys) {
         List<Waiting> batch = new ArrayList<>();
         int keys = 0;
@@ -149,7 +150,7 @@ final class MigrateQueue {
                 });
     }
 
-    /** Slots after one without a reply are not begun, and have none either. */
+    /** Relays a batch of slots through this process. If a slot gets no reply, the following slots are not started and get none either. */
     private CompletionStage<Boolean> relay(List<Waiting> batch, List<Request> requests) {
         NodeId target = batch.getFirst().target();
         List<SlotRelay.Load> loads = requests.stream()
@@ -193,7 +194,7 @@ final class MigrateQueue {
         return Collections.nCopies(requests.size(), new NodeReply.Error(Failures.message(refused)));
     }
 
-    /** The one before met trouble, which the runner shall hear of first. */
+    /** Puts a batch back into the queue unsent, because the previous batch failed and the runner must handle that first. */
     private CompletionStage<Boolean> notCarriedOut(List<Waiting> batch) {
         inbox.execute(() -> arrived(batch, List.of()));
         return CompletableFuture.completedStage(true);

@@ -38,14 +38,14 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * {@link PlanStep.MoveSlots} by SETSLOT and MIGRATE. It asks both ends where the slots stand, and checks that the move harms no key. Then it sends the
- * commands that {@link SlotMigration} makes.
+ * {@link PlanStep.MoveSlots} by SETSLOT and MIGRATE. It reads the state of the slots at both ends, and checks that the move harms no key. Then it sends the commands
+ * that {@link SlotMigration} makes.
  */
 final class MigrateSlotsStep implements Step {
     private static final Duration BUS_PAUSE = Duration.ofMillis(50);
     private static final int BUS_POLLS = 200;
 
-    /** How many keys are measured before the first one moves; a big one beyond them takes a few timeouts. */
+    /** Maximum keys measured before the first one moves. A big key that is missed costs a few timeouts. */
     private static final long MAX_WEIGHED = 200_000;
 
     private final StepContext context;
@@ -73,7 +73,7 @@ final class MigrateSlotsStep implements Step {
                 .flatMap(end -> context.now().node(end).stream())
                 .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
         if (isOpen && !options.move().replace() && !options.move().ownCopies()) {
-            // another process began with it, and may have left copies: those that are the same are sent again
+            // another process opened the slots and may have left copies: identical ones are sent again
             rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
         }
     }
@@ -94,7 +94,7 @@ final class MigrateSlotsStep implements Step {
         requireComplete(pipeline);
     }
 
-    /** Asks both ends where the slots stand. Returns false while the target has not heard the epoch of the source. */
+    /** Reads the state of the slots at both ends. Returns false while the target does not know the source's epoch yet. */
     private boolean readSituations(StepIo io) {
         List<NodeReply> views = io.askEach(List.of(source(), target()), ServerQuery.VIEW);
         ClusterTopology fromSource = topology(views.get(0), move.source());
@@ -148,8 +148,8 @@ final class MigrateSlotsStep implements Step {
     }
 
     /**
-     * Tells the target who owns slots that it imports, which it does not hear by the bus ({@code cluster.c}, clusterUpdateSlotsConfigWith). After a failover
-     * of the source it thinks that they have no owner, and serves no slot at all.
+     * Commands that tell the target who owns the slots it imports; it ignores gossip about them ({@code cluster.c}, clusterUpdateSlotsConfigWith).
+     * After a failover of the source it would consider them unowned, and serve no slot at all.
      */
     private static List<NodeCommand> lostOwners(
             ClusterNode target, ClusterTopology fromTarget, ClusterTopology fromSource) {
@@ -179,7 +179,7 @@ final class MigrateSlotsStep implements Step {
                 : capabilities.openSlots(move, options.openSlots());
     }
 
-    /** Finds big keys while those of the step before still travel. */
+    /** The move options, with the big keys of these slots. They are measured while the previous step's keys are still moving. */
     private MoveOptions withBigKeys(StepIo io) {
         // a slot is relayed in one piece, which a slow pace does not permit
         boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
@@ -201,8 +201,8 @@ final class MigrateSlotsStep implements Step {
     }
 
     /**
-     * Refuses keys that the target has of untouched slots: MIGRATE would stop at some of them (BUSYKEY), and the others would come to life with the slot.
-     * What appears there later can only come from the move. If the target does not count them for us, MIGRATE will tell.
+     * Refuses if the target has keys in slots that were not opened yet. MIGRATE would fail on some (BUSYKEY), and the others would become visible with the slot.
+     * Keys that appear there later can only come from the move. If the target does not report counts, MIGRATE will reveal clashes.
      */
     private void requireEmptyTarget(StepIo io, MoveOptions how) {
         Map<Integer, Long> found =

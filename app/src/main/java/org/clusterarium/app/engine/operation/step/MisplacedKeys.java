@@ -25,11 +25,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * The keys that lie on a node which does not own their slots, batch by batch. Meanwhile the slots are marked there as importing from the owner, because the
- * node otherwise refuses every command on the keys.
+ * Iterates in batches over the keys on a node that does not own their slots.
+ * Meanwhile the slots are marked there as importing from the owner, because the node otherwise refuses every command on the keys.
  */
 final class MisplacedKeys {
-    /** Without progress: word of a new owner may have to come to the node first. */
+    /** Timeout without progress. The node may first have to learn of a new owner. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final StepIo io;
@@ -40,7 +40,7 @@ final class MisplacedKeys {
     private final Deadline deadline;
     private final LeavingKeys leaving = new LeavingKeys();
 
-    /** Keys of the slot under way that stay on the node. */
+    /** Keys of the current slot that stay on the node. */
     private final Set<ByteBuffer> staying = new HashSet<>();
 
     private long stayed;
@@ -76,8 +76,8 @@ final class MisplacedKeys {
     }
 
     /**
-     * A node that imports a slot does not hear by the bus who owns it (clusterUpdateSlotsConfigWith), and without an owner it does not let its
-     * keys go. So it is first told the owner.
+     * Tells the node the owner, then marks the slots as importing; returns the first refusal.
+     * A node ignores gossip about a slot it imports (clusterUpdateSlotsConfigWith), and does not release keys of a slot without an owner.
      */
     private Optional<NodeReply> mark() {
         ClusterTopology view = io.view(node);
@@ -158,7 +158,7 @@ final class MisplacedKeys {
                 .toList();
     }
 
-    /** Leaves a key where it is. A repair names such keys itself. In a roll-back, a client may have written the key anew before the old one was back. */
+    /** Leaves a key on the node. A repair reports such keys itself. In a rollback, a client may have rewritten the key before the old one was moved back. */
     void keep(byte[] key) {
         stayed += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
         if (io.context().plan().kind() == PlanKind.UNDO) {
@@ -167,7 +167,7 @@ final class MisplacedKeys {
         }
     }
 
-    /** Notes that the node has accepted a command for the listed keys. The timeout begins anew. */
+    /** Records that the node has accepted a command for the listed keys, and restarts the timeout. */
     void noteProgress() {
         io.clearComplaint();
         leaving.confirmed(listed);
@@ -179,7 +179,7 @@ final class MisplacedKeys {
         deadline.retry(keysStay(cause));
     }
 
-    /** Says that the keys of the slot under way stay on the node. */
+    /** The failure reason that the keys of the current slot stay on the node. */
     Reason keysStay(Reason cause) {
         return Reason.of(PlanObstacle.KEYS_STAY, Integer.toString(left.element().slot()), cause);
     }

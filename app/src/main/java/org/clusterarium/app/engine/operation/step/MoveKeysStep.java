@@ -11,7 +11,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 
-/** {@link PlanStep.MoveKeys}. A key that the owner has as well goes only if it is the same there. */
+/** {@link PlanStep.MoveKeys}. A key that the owner already has is moved only if both values are the same. */
 final class MoveKeysStep implements Step {
     private final PlanStep.MoveKeys step;
     private BatchSize size = BatchSize.FIRST;
@@ -22,7 +22,7 @@ final class MoveKeysStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        // keys that both have are compared, which turns out when the slots are marked already
+        // DUMP compares keys that both nodes have; that need shows only after the slots are marked
         rights.at(
                         step.source(),
                         "cluster|nodes",
@@ -71,7 +71,7 @@ final class MoveKeysStep implements Step {
         }
     }
 
-    /** Keys that the owner has with the same value may be sent over what is there; those with another value stay. */
+    /** Sends keys again with REPLACE if the owner has the same value. Keys with another value stay on the source. */
     private void replaceSame(StepIo io, MisplacedKeys strays, List<byte[]> keys) {
         List<byte[]> same = new ArrayList<>();
         boolean anyStays = false;

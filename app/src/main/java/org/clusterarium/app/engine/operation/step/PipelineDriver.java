@@ -34,7 +34,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     private final long keysBefore;
 
-    /** What leaves together. */
+    /** Groups the requests that are sent together: same node, same attempt number. */
     private record Envelope(NodeId node, int attempt) {}
 
     PipelineDriver(StepIo io, SlotMove move, SlotMigrationPipeline pipeline) {

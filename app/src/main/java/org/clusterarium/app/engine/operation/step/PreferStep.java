@@ -24,7 +24,7 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
         NodeCommand set = NodeCommand.of("CONFIG", "SET", "replica-priority", Integer.toString(step.priority()));
         io.require(step.replica(), PlanObstacle.TAKES_IT_NOT, set);
         if (step.isBack()) {
-            // the Sentinels had the other value written into its file; it may have none
+            // the Sentinels made the server save the other value in its config file; it may have no file
             io.ask(step.replica(), ServerRole.REMEMBER);
             return;
         }

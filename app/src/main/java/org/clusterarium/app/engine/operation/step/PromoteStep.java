@@ -20,8 +20,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * {@link PlanStep.Failover} outside a cluster. A living master hands over by itself (FAILOVER, redis 6.2): it stops writes, waits for the replica
- * and becomes its replica. If it is dead, the replica becomes a master at once. The other replicas are not told by the servers, so that is done here.
+ * {@link PlanStep.Failover} outside a cluster. A live master runs FAILOVER (redis 6.2): it pauses writes, waits for the replica and then follows it.
+ * If the master is dead, the replica is promoted at once. The servers do not repoint the other replicas, so this step does.
  */
 final class PromoteStep implements Step {
     /** How long the master lets writes wait for its replica. */
@@ -29,10 +29,7 @@ final class PromoteStep implements Step {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /**
-     * Errors of FAILOVER after which the next poll tells more: it runs already, the master has not heard yet that the replica has its copy, or the master has
-     * handed over since the last poll.
-     */
+    /** Transient errors of FAILOVER: it is already running, the master does not list the replica as online yet, or it has failed over since the last poll. */
     private static final List<String> PASSING_ERRORS =
             List.of("already in progress", "not online", "when server is a replica");
 
@@ -44,7 +41,7 @@ final class PromoteStep implements Step {
     /** The old master, the replica, then all other servers. */
     private final List<NodeAddress> members;
 
-    /** How the master calls the replica: it may see it come from another address than all others. */
+    /** The replica's address as the master lists it. It may differ from the address that all others use. */
     private NodeAddress listed;
 
     PromoteStep(StepContext context, PlanStep.Failover step) {
@@ -72,7 +69,7 @@ final class PromoteStep implements Step {
             return info().filter(info -> ServerRole.follows(info, other)).isPresent();
         }
 
-        /** Names the process, under any address. */
+        /** The {@code run_id}, which identifies the process regardless of its address. */
         String runId() {
             return InfoReply.of(reply).text("run_id").orElse("");
         }
@@ -140,7 +137,7 @@ final class PromoteStep implements Step {
         }
         requireAnswer(old, step.master());
         if (old.follows(replica) || old.follows(listed)) {
-            // the old master gives way first, and for a moment there is none
+            // the old master steps down first, so for a moment there is no master
             return;
         } else if (!old.isMaster()) {
             throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
@@ -166,7 +163,7 @@ final class PromoteStep implements Step {
         }
     }
 
-    /** FAILOVER takes a replica only by the address that the master lists. */
+    /** The replica's address as the master lists it, matched by run id. FAILOVER TO accepts no other. */
     private NodeAddress listedAddress(StepIo io, Server old, Server candidate) {
         List<NodeAddress> replicas = InfoReply.of(old.reply()).connectedReplicas();
         List<NodeAddress> strange = replicas.stream()

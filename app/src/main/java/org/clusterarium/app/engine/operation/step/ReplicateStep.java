@@ -12,7 +12,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
-/** {@link PlanStep.Replicate}: CLUSTER REPLICATE, for which a newcomer may have to hear of its master first; outside a cluster REPLICAOF. */
+/** {@link PlanStep.Replicate}: CLUSTER REPLICATE, retried until a new node knows its master. Outside a cluster, REPLICAOF. */
 record ReplicateStep(StepContext context, PlanStep.Replicate step) implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -11,8 +11,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The commands that steps send to each node, in the words of ACL rules such as {@code cluster|setslot}. What a step can do without is left out: a look at big
- * keys, a relay, SETSLOT at masters that also learn of an owner by the bus, and the epochs of a new cluster.
+ * The commands that steps send to each node, as ACL names such as {@code cluster|setslot}.
+ * Optional ones are left out: measuring big keys, relaying, SETSLOT at masters that also learn owners by gossip, and the epochs of a new cluster.
  */
 public final class RequiredRights {
     private final StepContext context;
@@ -55,17 +55,17 @@ public final class RequiredRights {
         return this;
     }
 
-    /** Every member must tell how it sees the cluster: one that does not would be passed over. */
+    /** Requires CLUSTER NODES at every member: one that refuses it would be overlooked. */
     RequiredRights viewOfAll() {
         return atEach(context.routes().nodesBut(List.of()), "cluster|nodes");
     }
 
-    /** What the source of a MIGRATE sends, with the credentials of this user ({@code cluster.c}, migrateCommand). */
+    /** Requires the commands that the source of a MIGRATE sends to the target, with this user's credentials ({@code cluster.c}, migrateCommand). */
     RequiredRights takesKeys(NodeId target) {
         return at(target, "select", "restore-asking").allDatabases(target);
     }
 
-    /** A slot has keys in all databases. */
+    /** Requires the rights in every database of the node, because a slot can have keys in all of them. */
     RequiredRights allDatabases(NodeId node) {
         IntStream.range(0, context.capabilities().databases())
                 .forEach(database -> database(context.routes().addressOf(node), database));

@@ -17,14 +17,14 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 
 /**
- * {@link PlanStep.Reset}: a replica loses its data, which its master has; a master with keys refuses. The node may have been sent away long before,
- * by an operation that was interrupted then: so it is asked first whether it still takes itself for a member of this cluster.
+ * {@link PlanStep.Reset}: a replica loses its data, which its master still has; a master with keys refuses.
+ * An interrupted operation may have removed the node long ago, so the step first checks that it still sees itself as a member of this cluster.
  */
 record ResetStep(PlanStep.Reset step) implements Step {
-    /** The node lived when the plan was made. A restart may bring it back within this time, as the member that it was. */
+    /** How long to wait for a node that is down. It was up when the plan was made, and a restart may bring it back as a member. */
     private static final Duration RESTART = Duration.ofSeconds(5);
 
-    /** Nothing listens at its address. */
+    /** Connection failures that mean no server listens at the address. */
     private static final Set<TroubleKind> GONE =
             EnumSet.of(TroubleKind.REFUSED, TroubleKind.NO_ROUTE, TroubleKind.UNKNOWN_HOST);
 
@@ -44,7 +44,7 @@ record ResetStep(PlanStep.Reset step) implements Step {
         }
     }
 
-    /** Empty if the node is gone. */
+    /** The node's view of the cluster; empty if the node is gone. */
     private Optional<ClusterTopology> view(StepIo io) {
         Deadline deadline = io.deadline(RESTART);
         while (true) {
@@ -60,7 +60,7 @@ record ResetStep(PlanStep.Reset step) implements Step {
         }
     }
 
-    /** A node that was reset already is alone; one that has joined another cluster since must keep what it has there. */
+    /** Whether the node still needs the reset. One that was reset already is alone; one that has joined another cluster must keep its state. */
     private boolean isOfThisCluster(ClusterTopology view, StepContext context) {
         boolean isAlone = view.nodes().size() == 1;
         boolean isItself =

@@ -36,7 +36,7 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
     @Override
     public void run(StepIo io) {
         io.progress().expectedKeys = step.keys();
-        // the first check notes how the masters are before
+        // the first check records the masters' state as a baseline
         io.inBackground(() -> context.targets.check(masters()));
         boolean isComplete = io.await(sendKeys(io));
         io.progress().verifications = io.inBackground(() -> context.targets.check(masters()));

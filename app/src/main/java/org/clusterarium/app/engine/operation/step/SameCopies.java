@@ -11,13 +11,13 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Compares the keys that both ends of an open slot have, before a move of another process is continued: copies that are the same may
- * be sent over what is there, others need a person's word ({@code redis-cli.c}, clusterManagerCompareKeysValues).
+ * Compares the keys that both ends of an open slot have, before a move that another process started is continued.
+ * Identical copies may be overwritten; others need the user's consent ({@code redis-cli.c}, clusterManagerCompareKeysValues).
  *
  * @param source the owner of the slots
  */
 record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
-    /** The most keys of a slot that are compared; with more of them nothing is known. */
+    /** Maximum keys of a slot that are compared. A slot with more counts as not comparable. */
     private static final int MAX_KEYS = 100_000;
 
     private static final int BATCH = 50;

@@ -20,22 +20,22 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a living master loses writes, because it goes on taking them until it is told of the new one. So its
- * clients are kept waiting until the replica has everything, unless the Sentinel can do that itself (COORDINATED, Valkey 9), and it is led to the new master here,
- * for which the Sentinels would take ten seconds.
+ * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master.
+ * So writes are paused until the replica has caught up, unless the Sentinel can do that itself (COORDINATED, Valkey 9).
+ * This step also repoints the old master, which would take the Sentinels ten seconds.
  */
 final class SentinelFailoverStep implements Step {
     private static final long TIMEOUT_SECONDS = 60;
 
-    /** Longer than a failover takes. */
+    /** Timeout of the write pause; longer than a failover takes. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
     /** How long clients wait for the replica to catch up, and then for its promotion. */
     private static final long CATCH_UP_SECONDS = 8;
 
     /**
-     * Clients look for the new master only when their connection ends (lettuce, Spring, ioredis). As Sentinels do, this ends them, and before the pause ends, so
-     * that waiting writes are repeated at the new master.
+     * Disconnects clients, as Sentinels do: they look for the new master only when their connection closes (lettuce, Spring, ioredis).
+     * Sent before the pause ends, so that waiting writes are retried at the new master.
      */
     private static final List<NodeCommand> DISCONNECT = List.of(
             NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
@@ -44,12 +44,12 @@ final class SentinelFailoverStep implements Step {
     private final StepContext context;
     private final SentinelStep.FailOver step;
 
-    /** An open plan replaces the master that there is, by the replica that the Sentinels choose. */
+    /** The master to replace. If the plan is open, it is the current master, and the Sentinels choose the replica. */
     private NodeId master;
 
     private NodeAddress replica;
 
-    /** The Sentinel that took the order. */
+    /** The Sentinel that accepted SENTINEL FAILOVER. */
     private NodeAddress leader;
 
     /** How many changes the master had counted when the replica had them all. */
@@ -116,7 +116,7 @@ final class SentinelFailoverStep implements Step {
         throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reply));
     }
 
-    /** Returns false if the Sentinel does not know the word, or if its user at the master lacks the rights and would try in vain. */
+    /** Tries SENTINEL FAILOVER COORDINATED. Returns false if the Sentinel does not support it, or if its user lacks the rights at the master. */
     private boolean orderCoordinated(StepIo io) {
         return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION))
                         .denied()
@@ -145,7 +145,7 @@ final class SentinelFailoverStep implements Step {
             } else if (!pause.isOpen()) {
                 pause.begin();
             } else if (poll.isInSync()) {
-                // the pause begins anew, so that it cannot end before the failover is done or called off
+                // renew the pause, so that it cannot expire before the failover is done or aborted
                 if (!pause.begin()) {
                     doubt(io, PlanObstacle.WRITES_NOT_PAUSED);
                 }
@@ -196,9 +196,9 @@ final class SentinelFailoverStep implements Step {
     }
 
     /**
-     * Sentinels wait for a replica that hangs until {@code failover-timeout}, three minutes by default
-     * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that. Without it the replica would be promoted when it wakes, and lack
-     * what clients wrote meanwhile. Returns the failure of the step.
+     * Aborts the failover, and returns the failure of the step. Sentinels wait for a hanging replica until {@code failover-timeout},\nthree minutes by default
+     * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that.
+     * Without it the replica would be promoted when it wakes, and lack what clients wrote meanwhile.
      */
     private RefusedException callOff(StepIo io, WritePause pause) {
         io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
@@ -210,7 +210,7 @@ final class SentinelFailoverStep implements Step {
         return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
     }
 
-    /** @param hasTimeout true after the order: clients wait then, and the replica may hang */
+    /** @param hasTimeout true after SENTINEL FAILOVER was sent: clients are waiting then, and the replica may hang */
     private FailoverPoll poll(StepIo io, boolean hasTimeout) {
         List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
         return new FailoverPoll(

@@ -9,7 +9,7 @@ import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks a Sentinel what it thinks of a master, and what it is itself. */
+/** Queries a Sentinel for its own INFO and its view of one master. */
 record SentinelQuery(NodeAddress sentinel, String name) {
     private static final NodeReply EMPTY = new NodeReply.Array(List.of());
 
@@ -25,7 +25,7 @@ record SentinelQuery(NodeAddress sentinel, String name) {
         return new Question(sentinel, NodeCommand.of(command, words));
     }
 
-    /** What it says of the master; empty if it does not watch it, or does not answer. */
+    /** The Sentinel's report on the master; empty if it does not monitor it, or does not answer. */
     static Optional<MasterReport> master(List<NodeReply> replies, String name) {
         Map<String, String> fields = replies.get(1) instanceof NodeReply.Array
                 ? SentinelReplyParser.masters(replies.get(1)).getOrDefault(name, Map.of())

@@ -71,7 +71,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
                         NodeInfo.parse(info).version());
     }
 
-    /** A Sentinel does not tell its password, so ours stands for it (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
+    /** Why the Sentinel does not answer. It does not reveal its password, so ours is checked for spaces (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
     private Reason silence(NodeReply reply) {
         String address = step.sentinel().hostAndPort();
         return context.routes().hasPasswordWithSpaces()

@@ -14,9 +14,9 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeId;
 
-/** Asks a server for what must not change by mistake when it is restarted. */
+/** Reads the state and settings of a server that a restart must not change by mistake. */
 final class ServerNotes {
-    /** One by one: servers before 7.0 take one parameter at a time. */
+    /** INFO, and one CONFIG GET per setting: servers before 7.0 accept only one parameter at a time. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(NodeCommand.of("INFO")),
                     Stream.concat(ConfigurationCheck.asked().stream(), Stream.of("io-threads", "maxclients"))
@@ -35,7 +35,7 @@ final class ServerNotes {
                 .toList();
     }
 
-    /** Empty if the server does not answer. A user without the right to CONFIG GET learns the rest. */
+    /** Builds the note from the replies; empty if the server did not answer. Without the right to CONFIG GET, only the settings are missing. */
     static Optional<Noted> read(NodeId node, boolean returned, List<NodeReply> replies) {
         return replies.get(0).text().map(text -> {
             InfoReply info = InfoReply.parse(text);
@@ -50,7 +50,7 @@ final class ServerNotes {
         });
     }
 
-    /** Whether the server has no key, or tells that it loaded none at its start, as since redis 7.0. */
+    /** Whether the server has no keys, or reports that it loaded none at startup (reported since redis 7.0). */
     static boolean startedEmpty(List<NodeReply> replies) {
         InfoReply info = InfoReply.of(replies.get(0));
         // what an append-only file brings back is not counted as loaded

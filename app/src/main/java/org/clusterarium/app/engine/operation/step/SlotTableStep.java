@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** A step that changes what one node holds its slots for. It reads the node's view, changes what differs, and reads it again. */
+/** A step that changes the slot table of one node. It reads the node's view, changes what differs, and reads it again. */
 abstract class SlotTableStep implements Step {
     private static final int MAX_ATTEMPTS = 20;
 
@@ -36,13 +36,13 @@ abstract class SlotTableStep implements Step {
         return slots;
     }
 
-    /** What is still to be sent, given what the node sees; empty if it is as it shall be. */
+    /** The commands still to be sent, given the node's view; empty if the view is as wanted. */
     abstract List<NodeCommand> missing(ClusterTopology view);
 
     /** Throws {@link RefusedException} if the change must not be made. */
     void requireHarmless(StepIo io, ClusterTopology view) {}
 
-    /** Gossip may come between two commands: what was refused for that is not refused the next time. */
+    /** Retries until the view is right. Gossip between two commands may cause a refusal that the next attempt does not get. */
     @Override
     public void run(StepIo io) {
         while (true) {
@@ -56,7 +56,7 @@ abstract class SlotTableStep implements Step {
             requireHarmless(io, view);
             List<NodeReply> replies = io.ask(node, commands);
             refusal = StepIo.refusal(replies).map(Reason::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
-            // servers before 7.0
+            // servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE
             knowsNoRanges |=
                     replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
             if (attempts > 1) {
@@ -65,7 +65,7 @@ abstract class SlotTableStep implements Step {
         }
     }
 
-    /** ADDSLOTS or DELSLOTS. */
+    /** The ADDSLOTS or DELSLOTS command, in its RANGE form if the server supports it. */
     final NodeCommand change(String subcommand, SlotSet which) {
         return knowsNoRanges
                 ? SlotCommands.listed(subcommand, which)
@@ -76,12 +76,12 @@ abstract class SlotTableStep implements Step {
         return StepIo.itself(view, node);
     }
 
-    /** Only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */
+    /** SETSLOT STABLE commands. Use only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */
     static List<NodeCommand> stable(SlotSet which) {
         return SlotCommands.setSlots(which, "STABLE");
     }
 
-    /** Those of the step that are open at the node. */
+    /** The slots of this step that are open at the node. */
     final SlotSet open(ClusterTopology view) {
         return slots.and(self(view).markedSlots());
     }

@@ -35,7 +35,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** What the steps of an operation work with and share, until it stops. The checks before it use the same. Belongs to one thread. */
+/** The state and services that the steps of an operation share until it stops. The preflight checks use it too. Not thread-safe. */
 public final class StepContext {
     private final OperationContext servers;
     private final Plan plan;
@@ -49,7 +49,7 @@ public final class StepContext {
     private volatile Executor inbox = Runnable::run;
     private Optional<OperationState> state = Optional.empty();
 
-    /** Masters that are only told of new owners and did not answer once. They learn by the bus, and are not waited for again. */
+    /** Masters that only need to be notified of new owners, and timed out once. They learn by gossip, and are not waited for again. */
     final Set<NodeId> silent = new TreeSet<>();
 
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
@@ -57,7 +57,7 @@ public final class StepContext {
 
     final TargetWatch targets;
 
-    /** Newcomers that no node can have been told to forget. */
+    /** Brand-new nodes, which no node can have banned by CLUSTER FORGET. */
     final Set<NodeId> fresh = new TreeSet<>();
 
     /** @param now the deployment as its nodes describe themselves */
@@ -85,9 +85,9 @@ public final class StepContext {
     }
 
     /**
-     * To be called before a step is made.
+     * Sets the operation's current state. Call before a step is created.
      *
-     * @param answers brings answers into the thread of the runner
+     * @param answers runs reply handlers on the runner's thread
      */
     public void follow(OperationState operation, Executor answers) {
         state = Optional.of(operation);
@@ -127,7 +127,7 @@ public final class StepContext {
         return routes.addressOf(node);
     }
 
-    /** Keeps the pace of all that moves keys. */
+    /** Limits the rate of all key moves of the operation. */
     public Throttle throttle() {
         return throttle;
     }
@@ -152,7 +152,7 @@ public final class StepContext {
         return check.again(target, replicasOf(target), behind);
     }
 
-    /** Those that should answer. */
+    /** The usable replicas of a master. */
     List<NodeId> replicasOf(NodeId master) {
         return now.replicasOf(master).stream()
                 .filter(ClusterNode::isUsable)

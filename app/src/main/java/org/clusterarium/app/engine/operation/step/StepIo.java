@@ -26,13 +26,14 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * How a step asks servers and waits. Every such method blocks the step, and lets the runner and other steps work meanwhile. A server that cannot be asked
- * gives {@link NodeReply.Unreachable}. A stop takes effect in {@link #sleep}, {@link #waitUntil} and {@link #checkStop}, but not while a {@link WritePause} is open.
+ * The methods with which a step sends commands and waits. Every such method blocks the step, and lets the runner and other steps work meanwhile. A server that
+ * cannot be asked gives {@link NodeReply.Unreachable}. A stop takes effect in {@link #sleep}, {@link #waitUntil} and {@link #checkStop}, but not while a
+ * {@link WritePause} is open.
  */
 public final class StepIo {
     static final NodeCommand INFO = NodeCommand.of("INFO");
 
-    /** Opens a slot that a node imports to the command after it. */
+    /** Lets the next command access a slot that the node is importing. */
     static final NodeCommand ASKING = NodeCommand.of("ASKING");
 
     /** The usual pause between two polls. */
@@ -43,10 +44,10 @@ public final class StepIo {
 
     private static final long REPLY_TIMEOUT_MILLIS = 2_000;
 
-    /** A step that has run for so long tells the user what it waits for. */
+    /** After this time, a step shows the user what it is waiting for. */
     private static final long AWAITED_AFTER_SECONDS = 3;
 
-    /** Commands under way at a time, fewer than the gateway holds. */
+    /** Maximum commands in flight; below the capacity of the gateway's queue. */
     private static final int PIPELINE = 500;
 
     private final StepContext context;
@@ -66,12 +67,12 @@ public final class StepIo {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Work with many commands under way, which the thread of the runner drives. */
+    /** A state machine with many commands in flight, driven by the runner's thread. */
     interface Machine {
-        /** Sends what can be sent now, and returns whether nothing is under way any more. */
+        /** Sends what can be sent now, and returns whether the work has finished. */
         boolean send();
 
-        /** Begins nothing more, and ends what is half done. */
+        /** Starts nothing new, and finishes what is half done. */
         void stop();
     }
 
@@ -144,7 +145,7 @@ public final class StepIo {
                 .toList());
     }
 
-    /** Sends commands to one database of a server in one piece. They must be fewer than the gateway holds. */
+    /** Sends commands to one database of a server as one pipeline. They must fit into the gateway's queue. */
     List<NodeReply> askIn(int database, NodeAddress server, List<NodeCommand> commands) {
         return await(sendIn(database, server, commands));
     }
@@ -182,7 +183,7 @@ public final class StepIo {
     /**
      * Returns how a node sees the cluster.
      *
-     * @throws RefusedException if it does not tell
+     * @throws RefusedException if it does not return its view
      */
     ClusterTopology view(NodeId node) {
         NodeReply reply = ask(node, ServerQuery.VIEW);
@@ -196,7 +197,7 @@ public final class StepIo {
     }
 
     /**
-     * Returns what a node says of itself in its view.
+     * Returns a node's own entry in its view.
      *
      * @throws RefusedException if another node has answered at its address
      */
@@ -260,7 +261,7 @@ public final class StepIo {
         return new Deadline(this, timeout);
     }
 
-    /** Polls until a condition holds, soon at first. Returns false if it does not hold at the first poll after the timeout. */
+    /** Polls until a condition holds, with short pauses at first. Returns false if it does not hold at the first poll after the timeout. */
     boolean waitUntil(Duration timeout, BooleanSupplier condition) {
         Deadline deadline = deadline(timeout);
         do {
@@ -278,7 +279,7 @@ public final class StepIo {
                 Math.clamp(elapsed().toNanos() / 10, POLL_INTERVAL.toNanos() / 10, POLL_INTERVAL.toNanos()));
     }
 
-    /** Waits at a safe point. The pause is shorter if a stop is requested, or a person says to go on. */
+    /** Waits at a safe point. The wait ends early if a stop is requested, or the user chooses to continue. */
     void sleep(Duration pause) {
         sleep(pause, Optional.empty());
     }
@@ -324,26 +325,26 @@ public final class StepIo {
         return isStopping;
     }
 
-    /** While this is true, no point is safe. */
+    /** While true, stop requests are deferred: {@link #checkStop} ignores them. */
     void deferStop(boolean defers) {
         defersStop = defers;
     }
 
-    /** Shows a difference that a person may accept, or that there is none any more. What the person said before it appeared does not count. */
+    /** Shows a difference that the user may accept, or clears it. A confirmation given before the difference appeared is discarded. */
     void askPerson(Optional<Reason> difference) {
         mayProceed &= progress.waitsForPerson;
         progress.waitsForPerson = difference.isPresent();
         progress.awaited = difference;
     }
 
-    /** Returns whether a person has said to go on since the last call. */
+    /** Returns whether the user has chosen to continue since the last call. */
     boolean takeProceed() {
         boolean said = mayProceed;
         mayProceed = false;
         return said;
     }
 
-    /** Says that nothing keeps the step waiting any more. */
+    /** Clears the reason for waiting that is shown to the user. */
     void clearComplaint() {
         complaint = Optional.empty();
     }

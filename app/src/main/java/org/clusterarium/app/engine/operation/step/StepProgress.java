@@ -31,17 +31,17 @@ public final class StepProgress {
         return movedKeys;
     }
 
-    /** How many keys will have moved in the end; 0 where slots tell how far the step is. */
+    /** The total number of keys to move; 0 if progress is measured in slots. */
     public long expectedKeys() {
         return expectedKeys;
     }
 
-    /** Keys that were where they should go, so that they did not have to be moved. */
+    /** Keys that were already at their destination, and did not have to be moved. */
     public long foundKeys() {
         return foundKeys;
     }
 
-    /** An estimate of how many slots' worth of keys the servers have sent by themselves, while no slot has changed its owner. */
+    /** An estimate of how many slots' worth of keys an atomic migration has sent, before any slot has changed its owner. */
     public double travelling() {
         return travelling;
     }

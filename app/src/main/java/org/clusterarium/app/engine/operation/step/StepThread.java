@@ -33,7 +33,7 @@ final class StepThread {
         resume();
     }
 
-    /** Called by the step. Lets the runner work until the stage has ended, in either way. */
+    /** Called by the step. Lets the runner work until the stage has completed or failed. */
     void yieldUntil(CompletionStage<?> stage) {
         awaited = stage;
         runnersTurn.release();

@@ -19,8 +19,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * {@link PlanStep.MoveSlots} with its proof. The first move from one master to another tries a test key, and then moves a few keys alone. Only if they arrive do the
- * others follow. The checks block, so they run in the background.
+ * {@link PlanStep.MoveSlots} with verification. The first move between two masters restores a test key, then moves only a few keys.
+ * The other keys follow only if these arrive. The checks block, so they run in the background.
  */
 final class VerifiedMoveStep implements Step {
     private final StepContext context;
@@ -28,7 +28,7 @@ final class VerifiedMoveStep implements Step {
     private final ServerReader reader;
     private final List<Verification> results = new ArrayList<>();
 
-    /** What the moves from one master to another have in common. */
+    /** The state shared by all moves from one master to another. */
     static final class Route {
         /** Completes when the moves that began earlier have proven the route, or have given up. */
         private CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
@@ -93,7 +93,7 @@ final class VerifiedMoveStep implements Step {
             if (withKeys.isEmpty()) {
                 return SlotSet.EMPTY;
             }
-            // it stays so if this move is stopped
+            // stays set if this move is stopped
             route.hasFailed = true;
             requireNone(io.inBackground(this::probe));
             SlotSet first = io.inBackground(withKeys.get()::firstPart);
@@ -113,7 +113,7 @@ final class VerifiedMoveStep implements Step {
                 context.capabilities().databases());
     }
 
-    /** Returns why the target does not take a test key. Blocks. */
+    /** Returns why the target does not accept a test key; empty if it does. Blocks. */
     private Optional<Reason> probe() {
         return context.capabilities()
                 .format(move.source())
@@ -130,7 +130,7 @@ final class VerifiedMoveStep implements Step {
         return context.replicasOf(move.target());
     }
 
-    /** The keys are also checked after a move that has stopped or failed. */
+    /** Moves the slots and verifies their keys, even if the move has stopped or failed. */
     private void moveAndCheck(StepIo io, SlotSet slots) {
         MoveCheck check = io.inBackground(() -> {
             MoveCheck begun = check(slots);
@@ -168,7 +168,7 @@ final class VerifiedMoveStep implements Step {
         }
     }
 
-    /** A user who has seen the preview knows that a full cache evicts keys. The move then goes on, but its result is not verified. */
+    /** Checks the target for evictions. If the user accepted them in the preview and the cache is nearly full, the move continues as unverified. */
     private List<Verification> evictions(MoveCheck check) {
         if (!check.mayHaveKeys()) {
             return List.of();

@@ -20,10 +20,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/**
- * {@link PlanStep.VerifyRestart}. While something differs it polls every second, so that it goes on by itself as soon as the difference is gone; a
- * person can also accept it.
- */
+/** {@link PlanStep.VerifyRestart}. While something differs, it polls every second and continues once the difference is gone or the user accepts it. */
 final class VerifyRestartStep implements Step {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final List<NodeCommand> QUESTIONS = Stream.concat(
@@ -36,7 +33,7 @@ final class VerifyRestartStep implements Step {
     /** The servers as they were at the last comparison. */
     private final List<Noted> notes = new ArrayList<>();
 
-    /** Run ids of servers that were seen without data: a copy from their master hides that a moment later. */
+    /** Run ids of servers that were seen without data. A full sync from their master would hide that a moment later. */
     private final Set<String> emptyRuns = new HashSet<>();
 
     VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step) {
@@ -68,14 +65,14 @@ final class VerifyRestartStep implements Step {
                 io.sleep(POLL_INTERVAL);
             }
         }
-        // what differs and was accepted is expected of the next servers
+        // an accepted difference becomes the expected state for the next servers
         io.progress().notes.addAll(notes);
     }
 
     /**
-     * Why the first server that has not loaded its data has not.
+     * Why the first server that is not ready has not loaded its data; empty if all are ready.
      *
-     * @param replies of each node, the last of them its view
+     * @param replies the replies of each node; the last one is its view
      */
     private Optional<Reason> absence(StepIo io, List<List<NodeReply>> replies) {
         List<ClusterTopology> views = ServerQuery.views(

@@ -7,8 +7,8 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Lets the writers of a master wait (CLIENT PAUSE WRITE), until this is closed. The step cannot be stopped meanwhile. The server also ends the pause by
- * itself, so that clients go on if this program dies.
+ * Pauses writes on a master (CLIENT PAUSE WRITE) until closed. The step cannot be stopped meanwhile.
+ * The pause also expires on the server, so that clients continue if this program dies.
  */
 final class WritePause implements AutoCloseable {
     private static final NodeCommand UNPAUSE = NodeCommand.of("CLIENT", "UNPAUSE");
@@ -26,7 +26,7 @@ final class WritePause implements AutoCloseable {
         this.length = length;
     }
 
-    /** Begins the pause, or begins it anew. Returns whether the master has accepted it. One that gave no reply may have paused all the same. */
+    /** Starts or renews the pause. Returns whether the master accepted it. A master that did not reply may still have paused. */
     boolean begin() {
         isOpen = true;
         began = io.elapsed();
@@ -44,7 +44,7 @@ final class WritePause implements AutoCloseable {
         return io.elapsed().minus(began);
     }
 
-    /** The time until the server ends the pause by itself. */
+    /** The time until the pause expires on the server. */
     Duration remaining() {
         return length.minus(elapsed());
     }

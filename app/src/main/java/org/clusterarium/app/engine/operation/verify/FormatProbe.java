@@ -20,8 +20,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Tries whether a target takes the keys of a source, before the first one moves. It restores one expiring key in the source's format, and deletes it at once. A server
- * that imports slots by itself drops the keys that it cannot restore, and still reports success. Blocks.
+ * Tests whether a target accepts the keys of a source, before the first one moves. Restores one expiring key in the source's format, and deletes it at once.
+ * In an atomic slot migration, a target drops the keys that it cannot restore and still reports success. Blocks.
  */
 public final class FormatProbe {
     private static final String TTL_MILLIS = "10000";
@@ -38,13 +38,13 @@ public final class FormatProbe {
     }
 
     /**
-     * Tries it, if this user may.
+     * Runs the test, if this user has the rights.
      *
      * @param format the version of the RDB format that the source writes
-     * @param command with which the keys will arrive: RESTORE or RESTORE-ASKING
-     * @param replicas of the target
+     * @param command the command with which the keys will arrive: RESTORE or RESTORE-ASKING
+     * @param replicas the target's replicas
      * @param behind as for {@link MoveCheck#begin}
-     * @return why no key may move; empty if nothing speaks against it
+     * @return why no key may move; empty if the test found no problem
      */
     public Optional<Reason> refusal(int format, String command, List<NodeId> replicas, Set<NodeId> behind) {
         try {
@@ -59,7 +59,7 @@ public final class FormatProbe {
                                     move.source(),
                                     "unexpected_error_replies")));
         } catch (ServerReader.NoAnswer silence) {
-            // the move meets the same trouble, and knows what to do about it
+            // the move will hit the same failure, and handles it
             return Optional.empty();
         }
     }
@@ -90,7 +90,7 @@ public final class FormatProbe {
         return reply.isOk() || reply.complaint().startsWith("MOVED");
     }
 
-    /** A master without slots takes a key only into a slot that it imports. All commands leave in one piece, so no crash can leave the slot open. */
+    /** Wraps the test in SETSLOT IMPORTING and STABLE, which a master without slots needs. All are sent together, so no crash can leave the slot open. */
     private List<NodeCommand> whileImporting(int slot, NodeCommand restore, NodeCommand delete) {
         String number = Integer.toString(slot);
         return List.of(

@@ -19,9 +19,9 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Names of keys that are taken before the keys move, and looked up afterwards. Keys that will expire soon are left out. Blocks. */
+/** A sample of key names, taken before the keys move and looked up afterwards. Keys that will expire soon are left out. Blocks. */
 record KeySample(List<Key> keys) {
-    /** Clients hardly delete so many keys of one type, and no other, in the moment of a move. */
+    /** Minimum missing keys of one type that count as a loss. Clients rarely delete that many of just one type during a move. */
     private static final int MIN_LOST = 8;
 
     private static final long MIN_TTL_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -85,9 +85,9 @@ record KeySample(List<Key> keys) {
     }
 
     /**
-     * What missing keys mean; empty if none is missing.
+     * The verdict on the missing keys; empty if none is missing.
      *
-     * @param hasShrunk whether there are fewer keys than before: a client that replaces its keys all the time has lost nothing
+     * @param hasShrunk whether there are fewer keys than before; if not, clients may just be replacing their keys
      */
     Optional<Verification> judge(List<Key> missing, boolean hasShrunk) {
         Map<String, List<Key>> byType = missing.stream().collect(Collectors.groupingBy(Key::type));

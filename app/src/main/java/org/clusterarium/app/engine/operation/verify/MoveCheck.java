@@ -34,7 +34,7 @@ public final class MoveCheck {
     private static final int SAMPLED_SLOTS = 16;
 
     private static final int SAMPLED_NAMES = 96;
-    /** The first part of a move ends with the slot that brings it to so many keys. */
+    /** The first part of a move ends with the slot at which the key count reaches this number. */
     private static final long FIRST_PART_KEYS = 50;
 
     private final ServerReader reader;
@@ -69,12 +69,12 @@ public final class MoveCheck {
         }
     }
 
-    /** Whether the source had keys in these slots, or did not tell. */
+    /** Whether the source had keys in these slots, or did not report its counts. */
     public boolean mayHaveKeys() {
         return !counts.isEmpty() || unprepared.isPresent();
     }
 
-    /** The first slots that have some keys together: a move that loses keys must not lose many. All slots if the source does not count. */
+    /** The first slots that together hold a few keys. They move first, so that a faulty move loses little. All slots if the source reports no counts. */
     public SlotSet firstPart() {
         long keys = 0;
         for (Map.Entry<SlotPlace, Long> place : counts.entrySet()) {
@@ -88,7 +88,7 @@ public final class MoveCheck {
     }
 
     /**
-     * Takes names of keys, and reads the counters. Call it just before the slots move.
+     * Samples key names, and reads the counters. Call it just before the slots move.
      *
      * @param replicas of the target
      * @param behind replicas that an earlier check has waited for in vain; the check adds to them
@@ -163,7 +163,7 @@ public final class MoveCheck {
         return results;
     }
 
-    /** Whether a server was away or behind at the latest check. */
+    /** Whether a server was unreachable or lagging at the latest check. */
     public boolean isWorthRepeating() {
         return latest.stream().anyMatch(Verification::isWorthRepeating);
     }
@@ -174,10 +174,11 @@ public final class MoveCheck {
     }
 
     /**
-     * Repeats those parts of {@link #after} for which a server was away or behind. Clients may have deleted keys since, so missing keys are only a doubt.
+     * Repeats the parts of {@link #after} for which a server was unreachable or lagging.
+     * Clients may have deleted keys since, so missing keys give an unverified result, not a failure.
      *
-     * @param target the master that has the place of the target now
-     * @param replicas of that master
+     * @param target the target, or the master that has replaced it
+     * @param replicas the replicas of that master
      * @param stillBehind as for {@link #begin}
      * @return for each such part {@link Verification#repeated} and its new result
      */
@@ -205,7 +206,7 @@ public final class MoveCheck {
                 : result;
     }
 
-    /** Valkey gives a migration up if its target refuses a command. The source then keeps all keys, so that refusal is no loss. */
+    /** Whether the target owns or imports any of the slots. If not, a refused command is no loss: Valkey aborts the migration and the source keeps its keys. */
     private boolean hasBegunAtTarget() {
         ClusterNode target = reader.itself(move.target());
         return !move.slots().and(target.slots().plus(target.markedSlots())).isEmpty();
@@ -232,7 +233,7 @@ public final class MoveCheck {
                         : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
     }
 
-    /** The places that have keys, in the order of their slots. */
+    /** The key count of each non-empty slot and database, in slot order. */
     private Map<SlotPlace, Long> count(NodeId node, SlotSet slots) {
         int[] numbers = slots.stream().toArray();
         List<NodeCommand> questions = IntStream.of(numbers)

@@ -25,8 +25,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Asks the servers for the result of a step that moves no slots. Many steps end only when they have seen their result; for these, it names what they saw. Create it
- * before the step begins. Every method blocks.
+ * Verifies a step that moves no slots by reading its result back from the servers. For steps that already wait for their result, it only names what they saw.
+ * Create it before the step begins. Every method blocks.
  */
 public final class ReadBack {
     private static final int SAMPLED_NAMES = 200;
@@ -122,7 +122,7 @@ public final class ReadBack {
                 Verification.passed(PlanObstacle.CHECKED_CLEAN));
     }
 
-    /** A node that knows others refuses an epoch. The cluster then gives it one by itself, unless it becomes a replica. */
+    /** Passes if the node has an epoch or knows other nodes. In that case it refuses SET-CONFIG-EPOCH, and gets an epoch automatically if it stays a master. */
     private Verification hasEpoch(NodeId node) {
         ClusterTopology view = reader.view(node);
         boolean hasEpoch = view.myself().filter(self -> self.configEpoch() > 0).isPresent();
@@ -137,7 +137,7 @@ public final class ReadBack {
         return ServerRole.follows(NodeInfo.parse(info.exact()), reader.routes().addressOf(step.master()));
     }
 
-    /** It may have joined another cluster since. */
+    /** Whether the node knows no node of this cluster, and has a new id after a hard reset. It may have joined another cluster since. */
     private boolean isReset(PlanStep.Reset step) {
         return reader.view(step.node()).nodes().stream()
                 .noneMatch(node -> node.has(NodeFlag.MYSELF)
@@ -155,7 +155,7 @@ public final class ReadBack {
         return ServerFeatures.libraries(reply);
     }
 
-    /** Servers spell some values in their own way, so another text does not prove that the change has failed. */
+    /** Reads a setting back. Servers normalize some values, so a different text gives an unverified result, not a failure. */
     private Verification setting(NodeId node, String parameter, String value) {
         NodeReply reply = reader.require(reader.routes().addressOf(node), NodeCommand.of("CONFIG", "GET", parameter));
         return ServerQuery.settings(List.of(reply)).values().stream().anyMatch(now -> ConfigValue.areSame(now, value))

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * Watches {@code unexpected_error_replies} at a master and its replicas. A server counts there each command of its master, or of an atomic slot migration, that it
- * refuses. Nothing else tells of that: the sender reports success, and the link stays up. Blocks.
+ * refuses. Nothing else reveals this: the sender reports success, and the link stays up. Blocks.
  */
 public final class RefusedCommands {
     private static final String COUNTER = "unexpected_error_replies";

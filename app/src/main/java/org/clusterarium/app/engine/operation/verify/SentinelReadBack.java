@@ -24,7 +24,7 @@ final class SentinelReadBack {
         this.reader = reader;
     }
 
-    /** @throws ServerReader.NoAnswer if the Sentinel does not tell */
+    /** @throws ServerReader.NoAnswer if the Sentinel does not answer, or refuses */
     Verification check(SentinelStep step) {
         return switch (step) {
             case SentinelStep.FailOver _, SentinelStep.Restart _, SentinelStep.Prefer _ -> PASSED;
@@ -46,7 +46,7 @@ final class SentinelReadBack {
         return isChanged ? PASSED : Verification.failed(PlanObstacle.NOT_CHANGED, sentinel.hostAndPort());
     }
 
-    /** A reset makes the Sentinel forget since when the master has its role. */
+    /** Whether the master's {@code role-reported-time} has restarted during the step, as SENTINEL RESET makes it do. */
     private boolean wasReset(SentinelStep.Reset step) {
         Optional<String> age = field(step.sentinel(), step.name(), "role-reported-time");
         long stepMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);

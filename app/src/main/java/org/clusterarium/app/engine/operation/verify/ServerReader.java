@@ -29,10 +29,10 @@ import org.clusterarium.model.topology.NodeId;
  * Asks the servers of an operation for the results of its steps. Every method blocks.
  *
  * @param routes where the nodes are
- * @param time in which it waits. In a simulation, no reply comes unless the waiting thread lets time pass
+ * @param time the clock for waiting. In a simulation, no reply comes unless the waiting thread lets time pass
  */
 public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime time) {
-    /** Commands in one piece, fewer than the gateway holds. */
+    /** Commands per pipelined batch; below the capacity of the gateway's queue. */
     private static final int PIPELINE = 500;
 
     /** A server has not answered a question of a check, or has refused it. */
@@ -61,7 +61,7 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
         return replies;
     }
 
-    /** Empty if the connection is lost, or the thread is interrupted. */
+    /** Waits for the replies; empty if the connection is lost, or the thread is interrupted. */
     private Optional<List<NodeReply>> await(CompletableFuture<List<NodeReply>> replies) {
         BlockingQueue<Runnable> arrival = new LinkedBlockingQueue<>();
         var unused = replies.handle((result, lost) -> arrival.add(() -> {}));
@@ -92,12 +92,12 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
         return require(server, 0, List.of(question)).getFirst();
     }
 
-    /** @throws NoAnswer if the server does not tell */
+    /** @throws NoAnswer if the server does not answer INFO */
     InfoReply info(NodeAddress server) {
         return InfoReply.of(require(server, NodeCommand.of("INFO")));
     }
 
-    /** @throws NoAnswer if the node does not tell how it sees the cluster */
+    /** @throws NoAnswer if the node does not return its view of the cluster */
     ClusterTopology view(NodeId node) {
         return ClusterNodesParser.parse(
                 require(routes.addressOf(node), ServerQuery.VIEW).exact());
