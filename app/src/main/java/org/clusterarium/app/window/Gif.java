@@ -42,7 +42,7 @@ public final class Gif {
     public static void write(IntFunction<BufferedImage> frames, int count, int frameCentis, int lastCentis, Path file)
             throws IOException {
         List<BufferedImage> samples = IntStream.range(0, Math.min(SAMPLES, count))
-                .mapToObj(sample -> frames.apply((int) ((long) sample * (count - 1) / Math.max(1, SAMPLES - 1))))
+                .mapToObj(sample -> frames.apply((int) ((long) sample * (count - 1) / Math.max(1, Math.min(SAMPLES, count) - 1))))
                 .toList();
         IndexColorModel palette = new GifPalette(samples).model();
         ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();

@@ -140,7 +140,8 @@ public final class ConfigStore implements NodeConfig {
      */
     public void setAtRuntime(Directive<?> directive, String value) throws ConfigException {
         boolean several = directive.type.takesSeveral() && !value.isEmpty();
-        parse(directive, several ? List.of(value.trim().split(" +")) : List.of(value), false);
+        // a value replaces the old one, but the limit of one class of clients leaves those of the other classes
+        parse(directive, several ? List.of(value.trim().split(" +")) : List.of(value), directive.type instanceof SpecialTypes.OutputLimits);
     }
 
     /** Undoes {@link #setAtRuntime} by restoring a value that {@link #raw} returned. */

@@ -216,6 +216,9 @@ final class AofFiles implements Closeable {
         }
         IOException failure = backgroundFailure;
         if (failure != null && !(failure instanceof ClosedChannelException)) {
+            // reported once: the next sync shows whether the disk still fails
+            backgroundFailure = null;
+            unsynced = true;
             throw failure;
         }
         disk.needRoom();

@@ -55,7 +55,7 @@ final class ClientInputs {
         boolean open = server.access().isOpen();
         if (server.clients().size() >= server.config().get(Directives.MAXCLIENTS)) {
             turnAway(client, "ERR max number of clients reached");
-        } else if (open && server.config().get(Directives.PROTECTED_MODE) && !isLoopback(opened.remoteAddress())) {
+        } else if (open && server.config().get(Directives.PROTECTED_MODE) && !Client.isLoopback(opened.remoteAddress())) {
             turnAway(client, PROTECTED);
         } else {
             server.stats().add(Count.TOTAL_CONNECTIONS_RECEIVED, 1);
@@ -69,10 +69,6 @@ final class ClientInputs {
         byte[] line = Arguments.bytes("-" + error + "\r\n");
         server.emit(new Effect.Reply(client.id(), line, 0, line.length));
         server.emit(new Effect.CloseClient(client.id()));
-    }
-
-    static boolean isLoopback(String address) {
-        return address.startsWith("127.") || address.startsWith("[::1]") || address.startsWith("::1");
     }
 
     private void closed(long id) {

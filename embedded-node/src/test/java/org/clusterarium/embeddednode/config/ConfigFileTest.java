@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Objects;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,17 @@ class ConfigFileTest {
 
     private void read(String text) throws ConfigException {
         ConfigFile.read(text, store, path -> path.equals("more.conf") ? "timeout 9\n" : null);
+    }
+
+    @Test
+    void settingTheOutputLimitOfOneClassKeepsTheOthers() throws ConfigException {
+        ConfigStore store = new ConfigStore();
+        Directive<?> limits = Objects.requireNonNull(ConfigStore.find("client-output-buffer-limit"));
+
+        store.setAtRuntime(limits, "pubsub 1000 500 7");
+        store.setAtRuntime(limits, "normal 2000 0 0");
+
+        assertThat(store.show(limits)).contains("pubsub 1000 500 7", "normal 2000 0 0");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.clusterarium.model.deployment;
 
+import java.util.regex.Pattern;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ public final class SeedText {
     private static final int LARGEST_PORT = 65_535;
     private static final String PLAIN = "redis://";
     private static final String ENCRYPTED = "rediss://";
+
+    /** A URI with a separator before its last "@". Its parts would count as addresses, and an error would quote them. */
+    private static final Pattern SPLIT_LOGIN = Pattern.compile("://[^\\s,;]*[\\s,;](?:(?!://)[^@])*+@");
 
     private final List<NodeAddress> seeds = new ArrayList<>();
     private String user = "";
@@ -46,6 +50,9 @@ public final class SeedText {
 
     /** @throws IllegalArgumentException naming what cannot be read, never a password */
     public static Parsed parse(String text) {
+        if (SPLIT_LOGIN.matcher(text).find()) {
+            throw new IllegalArgumentException("In a URI, write a space, comma or semicolon of the password as %20, %2C or %3B");
+        }
         SeedText parser = new SeedText();
         for (String word : text.strip().split("[\\s,;]+")) {
             if (!word.isEmpty()) {

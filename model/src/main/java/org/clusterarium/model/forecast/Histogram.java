@@ -18,7 +18,7 @@ public final class Histogram {
     /** @param most maximum number of bars */
     static Histogram of(long[] micros, int most) {
         long longest = Arrays.stream(micros).max().orElse(0);
-        long stretch = roundAbove(longest / most);
+        long stretch = roundAbove(longest / most + 1);
         int[] bars = new int[(int) (longest / stretch) + 1];
         for (long value : micros) {
             bars[(int) (value / stretch)]++;

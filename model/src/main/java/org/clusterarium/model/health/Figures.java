@@ -1,5 +1,6 @@
 package org.clusterarium.model.health;
 
+import org.clusterarium.model.parse.ReportedVersion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public record Figures(
                 answering.stream()
                         .map(NodeStatus::version)
                         .filter(version -> !version.isEmpty())
-                        .min(String::compareTo)
+                        .min(ReportedVersion.OLDEST_FIRST)
                         .orElse(""));
     }
 }

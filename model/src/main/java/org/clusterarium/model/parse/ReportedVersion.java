@@ -1,5 +1,6 @@
 package org.clusterarium.model.parse;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -9,6 +10,11 @@ import java.util.stream.Stream;
 
 /** The product and version number of a server. Prefer querying a server's capabilities to inferring them from this. */
 public record ReportedVersion(Product product, int major, int minor, int patch) {
+
+    /** Orders texts such as {@code redis 7.0.15} by their numbers. A text that is no version comes last. */
+    public static final Comparator<String> OLDEST_FIRST = Comparator.comparing(
+            text -> named(text).orElse(new ReportedVersion(Product.REDIS, Integer.MAX_VALUE, 0, 0)),
+            Comparator.comparingInt(ReportedVersion::major).thenComparingInt(ReportedVersion::minor).thenComparingInt(ReportedVersion::patch));
     /** The product that a server reports. */
     public enum Product {
         REDIS,

@@ -1,5 +1,7 @@
 package org.clusterarium.simulator.virtual;
 
+import org.clusterarium.simulator.twin.ReplicationTwin;
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -196,7 +198,7 @@ public final class VirtualLab implements Deployment, Lab {
         long millis = options.scenario().stage().timeoutMillis();
         for (Scenario.Moment moment : options.scenario().moments()) {
             if (moment.happening() instanceof Happening.Configured setting
-                    && setting.name().equals(Twin.NODE_TIMEOUT)) {
+                    && Set.of(Twin.NODE_TIMEOUT, ReplicationTwin.DOWN_AFTER).contains(setting.name())) {
                 millis = Long.parseLong(setting.value());
             }
         }

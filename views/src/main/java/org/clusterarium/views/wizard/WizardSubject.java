@@ -1,5 +1,6 @@
 package org.clusterarium.views.wizard;
 
+import java.util.concurrent.Executor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.clusterarium.views.words.NodeNames;
  * @param shards the numbering by which the window colours its nodes
  * @param lab the lab that runs its nodes; empty for real servers
  * @param hosts its hosts, as the window shows them
+ * @param windowThread runs a task later on the window's thread; replies of servers arrive on other threads
  */
 public record WizardSubject(
         ClusterSurvey survey,
@@ -31,7 +33,8 @@ public record WizardSubject(
         ShardNumbering shards,
         Inspection inspection,
         Optional<Lab> lab,
-        List<HostStatus> hosts) {
+        List<HostStatus> hosts,
+        Executor windowThread) {
     public ClusterPicture picture() {
         return survey.picture();
     }

@@ -54,6 +54,7 @@ public final class WizardViewModel {
     public record Preview(WizardDraft draft, Optional<PlanStory> story) {}
 
     private final MomentViewModel moment;
+    private final Executor windowThread;
     private final Executor planning;
     private final BiConsumer<Plan, ClusterSurvey> staging;
     private final Locale language;
@@ -90,6 +91,7 @@ public final class WizardViewModel {
         looks = new LatestRequest(windowThread);
         drafts = new LatestRequest(windowThread);
         awaited = new AwaitedLook(windowThread);
+        this.windowThread = windowThread;
         this.planning = planning;
         this.staging = staging;
         this.language = language;
@@ -153,7 +155,8 @@ public final class WizardViewModel {
                 moment.shards(),
                 inspection,
                 moment.deployment().get().flatMap(Deployment::lab),
-                moment.snapshot().get().hosts()));
+                moment.snapshot().get().hosts(),
+                windowThread));
     }
 
     private void onChoice() {

@@ -135,17 +135,19 @@ public final class EditKeyCommand extends KeyCommand {
             // create the file first, so that an unwritable folder fails before the change
             OwnerOnly.create(copy.get());
         }
+        boolean isSaved = false;
         try {
             KeyChange.Done done = await(service.change(key.id(), change));
             if (copy.isPresent() && done.undo().isPresent()) {
                 save(service, copy.get(), done.key(), done.undo().get());
+                isSaved = true;
             }
             return done;
-        } catch (KeyRefusedException refused) {
-            if (copy.isPresent()) {
+        } finally {
+            // an empty file would block the next attempt
+            if (copy.filter(Files::exists).isPresent() && !isSaved) {
                 BusyFiles.delete(copy.get());
             }
-            throw refused;
         }
     }
 

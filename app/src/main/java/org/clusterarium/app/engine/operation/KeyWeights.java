@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.LinkedHashMap;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,11 +35,11 @@ public final class KeyWeights {
     /** Maximum number of keys listed in one round trip. */
     private static final int LISTED = 5_000;
 
-    private final ClusterGateway gateway;
+    private final BlockingGateway gateway;
     private final int databases;
     private final ScanPace pace;
 
-    public KeyWeights(ClusterGateway gateway, int databases, ScanPace pace) {
+    public KeyWeights(BlockingGateway gateway, int databases, ScanPace pace) {
         this.gateway = gateway;
         this.databases = databases;
         this.pace = pace;
@@ -91,28 +93,21 @@ public final class KeyWeights {
     }
 
     /**
-     * Measures the keys of these slots on a node. Never fails: keys that the node does not report are left out.
+     * Measures the keys of these slots on a node. Keys that the node does not report are left out. A cancelled scan returns what it has measured.
      *
      * @param maxKeys limit per database; above it, each slot is sampled
      */
-    public CompletionStage<Weights> at(NodeAddress node, SlotSet slots, long maxKeys) {
+    public Weights at(NodeAddress node, SlotSet slots, long maxKeys) {
         Search search = new Search(node);
-        CompletionStage<Search> underWay = CompletableFuture.completedStage(search);
-        for (int database = 0; database < databases; database++) {
-            int asked = database;
-            underWay = underWay.thenCompose(before -> new SlotKeys(gateway, databases).in(asked, node, slots))
-                    .thenCompose(counts -> search.through(asked, counts, maxKeys));
+        for (int database = 0; database < databases && pace.isWanted(); database++) {
+            search.scan(database, new SlotKeys(gateway, databases).in(database, node, slots), maxKeys);
         }
-        return underWay.exceptionally(refused -> search)
-                .thenCombine(mayAsk(node, slots), (end, isTold) -> end.found(isTold));
+        return search.found(!search.keys.isEmpty() || countsKeys(node, slots.ranges().getFirst().first()));
     }
 
     /** Whether the node answers COUNTKEYSINSLOT. The counts alone cannot distinguish an empty slot from a refused command. */
-    private CompletionStage<Boolean> mayAsk(NodeAddress node, SlotSet slots) {
-        int any = slots.ranges().getFirst().first();
-        return gateway.send(node, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(any)))
-                .thenApply(NodeReply.Int.class::isInstance)
-                .exceptionally(refused -> false);
+    private boolean countsKeys(NodeAddress node, int slot) {
+        return gateway.ask(node, 0, List.of(SlotKeys.count(slot))).stream().anyMatch(NodeReply.Int.class::isInstance);
     }
 
     /** The scan of one node. Its batches run one after the other. */
@@ -127,63 +122,56 @@ public final class KeyWeights {
             this.node = node;
         }
 
-        CompletionStage<Search> through(int database, Map<Integer, Long> counts, long maxKeys) {
-            long here = counts.values().stream().mapToLong(Long::longValue).sum();
+        /** Lists and measures the keys of one database, many slots in each round trip. */
+        void scan(int database, Map<Integer, Long> counts, long maxKeys) {
             counts.forEach((slot, count) -> keys.merge(slot, count, Long::sum));
-            double share = Math.min(1, (double) maxKeys / Math.max(1, here));
-            CompletionStage<Search> underWay = CompletableFuture.completedStage(this);
-            List<NodeCommand> lists = new ArrayList<>();
-            List<SlotPlace> places = new ArrayList<>();
+            long total = counts.values().stream().mapToLong(Long::longValue).sum();
+            double share = Math.min(1, (double) maxKeys / Math.max(1, total));
+            Map<SlotPlace, NodeCommand> batch = new LinkedHashMap<>();
             long listed = 0;
             for (Map.Entry<Integer, Long> slot : counts.entrySet()) {
                 SlotPlace place = new SlotPlace(slot.getKey(), database);
                 int wanted = (int) Math.min(LISTED, Math.ceil(slot.getValue() * share));
-                if (listed + wanted > LISTED || lists.size() == SlotKeys.PIPELINE) {
-                    underWay = then(underWay, database, List.copyOf(places), List.copyOf(lists));
-                    lists.clear();
-                    places.clear();
+                if (listed + wanted > LISTED || batch.size() == SlotKeys.PIPELINE) {
+                    measure(database, list(database, batch));
+                    batch.clear();
                     listed = 0;
                 }
-                places.add(place);
-                lists.add(place.list(wanted));
+                batch.put(place, place.list(wanted));
                 listed += wanted;
             }
-            return then(underWay, database, List.copyOf(places), List.copyOf(lists));
+            measure(database, list(database, batch));
         }
 
-        private CompletionStage<Search> then(
-                CompletionStage<Search> before, int database, List<SlotPlace> places, List<NodeCommand> lists) {
-            return before.thenCompose(same -> gateway.sendAll(node, database, lists))
-                    .thenCompose(replies -> {
-                        List<Heavy> unweighed = new ArrayList<>();
-                        for (int i = 0; i < replies.size(); i++) {
-                            SlotPlace place = places.get(i);
-                            replies.get(i).texts().forEach(key -> unweighed.add(new Heavy(place, key, 0, false)));
-                        }
-                        return weigh(database, unweighed);
-                    });
-        }
-
-        private CompletionStage<Search> weigh(int database, List<Heavy> keys) {
-            if (keys.isEmpty()) {
-                return CompletableFuture.completedStage(this);
+        /** Returns the keys that the commands list, without their sizes; none if the scan was cancelled. */
+        private List<Heavy> list(int database, Map<SlotPlace, NodeCommand> commands) {
+            List<SlotPlace> places = List.copyOf(commands.keySet());
+            List<NodeReply> replies = pace.isWanted() ? gateway.ask(node, database, List.copyOf(commands.values())) : List.of();
+            List<Heavy> listed = new ArrayList<>();
+            for (int i = 0; i < replies.size(); i++) {
+                for (byte[] key : replies.get(i).texts()) {
+                    listed.add(new Heavy(places.get(i), key, 0, false));
+                }
             }
-            List<Heavy> part = keys.subList(0, Math.min(keys.size(), SlotKeys.PIPELINE));
-            long began = System.nanoTime();
-            return gateway.sendAll(
-                            node,
-                            database,
-                            part.stream()
-                                    .map(one -> NodeCommand.ofKey("MEMORY USAGE", one.key()))
-                                    .toList())
-                    .thenCompose(replies -> typed(database, weighed(part, replies)))
-                    .thenCompose(known -> pace.after(part.size(), System.nanoTime() - began))
-                    .thenCompose(rested -> weigh(database, keys.subList(part.size(), keys.size())));
+            return listed;
+        }
+
+        private void measure(int database, List<Heavy> listed) {
+            for (int from = 0; from < listed.size() && pace.isWanted(); from += SlotKeys.PIPELINE) {
+                List<Heavy> batch = listed.subList(from, Math.min(listed.size(), from + SlotKeys.PIPELINE));
+                long began = System.nanoTime();
+                addWithTypes(database, weighed(batch, askEach(database, "MEMORY USAGE", batch)));
+                pace.pauseAfter(batch.size(), System.nanoTime() - began);
+            }
+        }
+
+        private List<NodeReply> askEach(int database, String command, List<Heavy> batch) {
+            return gateway.ask(node, database, batch.stream().map(one -> NodeCommand.ofKey(command, one.key())).toList());
         }
 
         private List<Heavy> weighed(List<Heavy> part, List<NodeReply> replies) {
             List<Heavy> found = new ArrayList<>();
-            for (int i = 0; i < part.size(); i++) {
+            for (int i = 0; i < replies.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Int bytes) {
                     Heavy one = part.get(i);
                     boolean isBig = bytes.value() >= BigKeys.MIN_BYTES;
@@ -198,23 +186,12 @@ public final class KeyWeights {
         }
 
         /** Records the big keys with their TYPE: strings migrate much faster than collections, which both ends must serialize and parse. */
-        private CompletionStage<Void> typed(int database, List<Heavy> found) {
-            return gateway.sendAll(
-                            node,
-                            database,
-                            found.stream()
-                                    .map(one -> NodeCommand.ofKey("TYPE", one.key()))
-                                    .toList())
-                    .thenAccept(replies -> {
-                        for (int i = 0; i < found.size(); i++) {
-                            Heavy one = found.get(i);
-                            boolean isString = replies.get(i)
-                                    .text()
-                                    .filter("string"::equals)
-                                    .isPresent();
-                            heavy.add(new Heavy(one.place(), one.key(), one.bytes(), isString));
-                        }
-                    });
+        private void addWithTypes(int database, List<Heavy> big) {
+            List<NodeReply> types = askEach(database, "TYPE", big);
+            for (int i = 0; i < types.size(); i++) {
+                Heavy one = big.get(i);
+                heavy.add(new Heavy(one.place(), one.key(), one.bytes(), types.get(i).exact().equals("string")));
+            }
         }
 
         /** Builds the result. Keys that were not measured count with the average size of the small ones. */
@@ -270,22 +247,16 @@ public final class KeyWeights {
             this.nodes = nodes;
         }
 
-        /**
-         * Reports progress and pauses after a batch of keys.
-         *
-         * @param nanos how long the batch took
-         * @return a stage that completes when the next batch may start, or fails if the scan was cancelled
-         */
-        CompletionStage<Void> after(int keys, long nanos) {
-            if (keysPerSecond == 0) {
-                return CompletableFuture.completedStage(null);
+        boolean isWanted() {
+            return progress.isWanted();
+        }
+
+        /** Reports progress, and sleeps after a batch of keys that took these nanoseconds. Without a limit it does neither. */
+        void pauseAfter(int keys, long nanos) {
+            if (keysPerSecond > 0) {
+                progress.reached(new SurveyProgress.Counts(0, nodes, looked.addAndGet(keys)));
+                LockSupport.parkNanos(Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos));
             }
-            if (!progress.isWanted()) {
-                return CompletableFuture.failedStage(new CancellationException("The look was called off"));
-            }
-            progress.reached(new SurveyProgress.Counts(0, nodes, looked.addAndGet(keys)));
-            long wait = Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos);
-            return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS));
         }
     }
 }

@@ -19,61 +19,49 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * @param databases how many the nodes have
  */
-public record SlotKeys(ClusterGateway gateway, int databases) {
+public record SlotKeys(BlockingGateway gateway, int databases) {
     /** Commands per pipelined batch; below the capacity of the gateway's queue. */
     static final int PIPELINE = 500;
 
-    /** The key count of each non-empty slot, over all databases. Slots that the node does not report are left out. Never fails. */
-    public CompletionStage<Map<Integer, Long>> at(NodeAddress node, SlotSet slots) {
-        CompletionStage<Map<Integer, Long>> all = CompletableFuture.completedStage(new TreeMap<>());
+    /** The key count of each non-empty slot, over all databases. Slots that the node does not report are left out. */
+    public Map<Integer, Long> at(NodeAddress node, SlotSet slots) {
+        Map<Integer, Long> counts = new TreeMap<>();
         for (int database = 0; database < databases; database++) {
-            int asked = database;
-            all = all.thenCompose(known -> in(asked, node, slots).thenApply(more -> {
-                more.forEach((slot, keys) -> known.merge(slot, keys, Long::sum));
-                return known;
-            }));
+            in(database, node, slots).forEach((slot, keys) -> counts.merge(slot, keys, Long::sum));
         }
-        return all;
+        return counts;
     }
 
-    /** Any key that the node holds in a slot; empty if it reports none. Never fails. */
-    public CompletionStage<Optional<byte[]>> one(NodeAddress node, int slot) {
-        List<CompletableFuture<List<NodeReply>>> asked = IntStream.range(0, databases)
-                .mapToObj(database -> gateway.sendAll(node, database, List.of(new SlotPlace(slot, database).list(1)))
-                        .exceptionally(refused -> List.of())
-                        .toCompletableFuture())
-                .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                .thenApply(all -> asked.stream()
-                        .flatMap(replies -> replies.join().stream())
-                        .flatMap(reply -> reply.texts().stream())
-                        .findFirst());
-    }
-
-    /** As {@link #at}, of one database. */
-    CompletionStage<Map<Integer, Long>> in(int database, NodeAddress node, SlotSet slots) {
-        return count(database, node, slots.stream().boxed().toList(), new TreeMap<>());
-    }
-
-    private CompletionStage<Map<Integer, Long>> count(
-            int database, NodeAddress node, List<Integer> slots, Map<Integer, Long> known) {
-        if (slots.isEmpty()) {
-            return CompletableFuture.completedStage(known);
+    /** Any key that the node holds in a slot; empty if it reports none. */
+    public Optional<byte[]> one(NodeAddress node, int slot) {
+        for (int database = 0; database < databases; database++) {
+            for (NodeReply reply : gateway.ask(node, database, List.of(new SlotPlace(slot, database).list(1)))) {
+                if (!reply.texts().isEmpty()) {
+                    return Optional.of(reply.texts().getFirst());
+                }
+            }
         }
-        List<Integer> part = slots.subList(0, Math.min(slots.size(), PIPELINE));
-        List<NodeCommand> questions = part.stream()
-                .map(slot -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
-                .toList();
-        return gateway.sendAll(node, database, questions)
-                .exceptionally(refused -> List.of())
-                .thenCompose(replies -> {
-                    for (int i = 0; i < replies.size(); i++) {
-                        if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
-                            known.put(part.get(i), keys.value());
-                        }
-                    }
-                    return count(database, node, slots.subList(part.size(), slots.size()), known);
-                });
+        return Optional.empty();
+    }
+
+    /** The key count of each non-empty slot in one database. */
+    Map<Integer, Long> in(int database, NodeAddress node, SlotSet slots) {
+        List<Integer> all = slots.stream().boxed().toList();
+        Map<Integer, Long> counts = new TreeMap<>();
+        for (int from = 0; from < all.size(); from += PIPELINE) {
+            List<Integer> batch = all.subList(from, Math.min(all.size(), from + PIPELINE));
+            List<NodeReply> replies = gateway.ask(node, database, batch.stream().map(SlotKeys::count).toList());
+            for (int i = 0; i < replies.size(); i++) {
+                if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
+                    counts.put(batch.get(i), keys.value());
+                }
+            }
+        }
+        return counts;
+    }
+
+    static NodeCommand count(int slot) {
+        return NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot));
     }
 
     /** A slot within one database. Each database has its own keys for every slot. */

@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
+import org.clusterarium.embeddednode.core.Client;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -94,7 +95,7 @@ public final class DebugCommands {
 
     private void debug(CommandCall call) {
         String allowed = node.config().get(Directives.ENABLE_DEBUG_COMMAND);
-        boolean local = call.client().remoteAddress().startsWith("127.");
+        boolean local = Client.isLoopback(call.client().remoteAddress());
         if (!allowed.equals("yes") && !(allowed.equals("local") && local)) {
             throw new CommandError(
                     "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you can run it from a "

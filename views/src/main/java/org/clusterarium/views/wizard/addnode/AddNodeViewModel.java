@@ -133,12 +133,12 @@ public final class AddNodeViewModel extends WizardRequest {
     /** Applies an asynchronous result, unless the user has changed the choices meanwhile. */
     private <T> CompletionStage<Void> take(CompletionStage<T> answer, Consumer<T> taker) {
         List<Object> asked = choices();
-        return answer.thenAccept(found -> {
+        return answer.thenAcceptAsync(found -> {
             if (asked.equals(choices())) {
                 taker.accept(found);
                 changed();
             }
-        });
+        }, subject().orElseThrow().windowThread());
     }
 
     private List<Object> choices() {

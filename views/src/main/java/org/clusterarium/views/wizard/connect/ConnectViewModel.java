@@ -39,7 +39,6 @@ public final class ConnectViewModel {
     public record Line(boolean good, String text) {}
 
     private final Connections connections;
-    private final Executor windowThread;
     private final Messages texts;
     private final ReportWords words;
     private final StringProperty name = new SimpleStringProperty("");
@@ -73,13 +72,17 @@ public final class ConnectViewModel {
     private AddressMap known = AddressMap.EMPTY;
     private String edited = "";
     private final LatestRequest trial;
+
+    /** A locked keychain answers late. Its passwords must not reach a form that shows other servers by then. */
+    private final LatestRequest storedSecrets;
+
     private Runnable onPasswordNeeded = () -> {};
 
     /** @param windowThread runs a task later on the window's thread */
     public ConnectViewModel(Connections connections, Executor windowThread, Locale language) {
         this.connections = connections;
-        this.windowThread = windowThread;
         trial = new LatestRequest(windowThread);
+        storedSecrets = new LatestRequest(windowThread);
         texts = Messages.of(ConnectViewModel.class, "Connect", language);
         words = new ReportWords(texts);
     }
@@ -134,14 +137,12 @@ public final class ConnectViewModel {
     private void openFilled(ConnectionSettings settings, String secretsOf, Runnable then) {
         fill(settings);
         open.set(true);
-        connections
-                .secretsOf(secretsOf)
-                .thenAccept(secrets -> windowThread.execute(() -> {
+        storedSecrets.await(connections.secretsOf(secretsOf), secrets -> {
                     secrets.servers().ifPresent(secret -> password.set(new String(secret)));
                     secrets.ssh().ifPresent(secret -> sshPassword.set(new String(secret)));
                     secrets.sentinels().ifPresent(secret -> sentinelPassword.set(new String(secret)));
                     then.run();
-                }));
+                });
     }
 
     /** Called when the servers have asked for a password, or have refused it. */
@@ -150,6 +151,7 @@ public final class ConnectViewModel {
     }
 
     public void cancel() {
+        storedSecrets.cancel();
         trial.cancel();
         busy.set(false);
         open.set(false);
@@ -329,6 +331,7 @@ public final class ConnectViewModel {
     }
 
     private void fill(ConnectionSettings settings) {
+        storedSecrets.cancel();
         trial.cancel();
         edited = "";
         unfolded.set(!settings.name().isEmpty());

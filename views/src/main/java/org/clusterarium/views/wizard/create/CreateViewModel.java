@@ -52,11 +52,11 @@ public final class CreateViewModel extends WizardRequest {
         List<CompletableFuture<EmptyNode>> asked = typed.stream()
                 .map(address -> inspection.candidate(address).toCompletableFuture())
                 .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenAccept(all -> {
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenAcceptAsync(all -> {
             if (text.equals(addresses.get())) {
                 take(asked.stream().map(CompletableFuture::join).toList());
             }
-        });
+        }, subject().orElseThrow().windowThread());
     }
 
     private void take(List<EmptyNode> found) {

@@ -56,14 +56,14 @@ public final class ImportViewModel extends WizardRequest {
                 .orElseThrow()
                 .inspection()
                 .databases(typed, user.get().strip(), Secrets.typed(password.get(), ""))
-                .thenAccept(found -> {
+                .thenAcceptAsync(found -> {
                     if (found.isEmpty()) {
                         throw new IllegalStateException(texts().get("empty", typed.hostAndPort()));
                     }
                     if (before.equals(fields())) {
                         offer(typed, found);
                     }
-                });
+                }, subject().orElseThrow().windowThread());
     }
 
     private List<String> fields() {

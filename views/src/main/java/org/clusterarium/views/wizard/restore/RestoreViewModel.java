@@ -32,12 +32,12 @@ public final class RestoreViewModel extends WizardRequest {
     @Override
     protected CompletionStage<Void> leave() {
         String chosen = folder.get();
-        return subject().orElseThrow().inspection().backup(chosen.strip()).thenAccept(found -> {
+        return subject().orElseThrow().inspection().backup(chosen.strip()).thenAcceptAsync(found -> {
             if (chosen.equals(folder.get())) {
                 content = Optional.of(found);
                 changed();
             }
-        });
+        }, subject().orElseThrow().windowThread());
     }
 
     @Override

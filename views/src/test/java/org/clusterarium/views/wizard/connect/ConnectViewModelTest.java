@@ -33,6 +33,19 @@ class ConnectViewModelTest {
     private final ConnectViewModel dialog = new ConnectViewModel(desk, Runnable::run, Locale.ENGLISH);
 
     @Test
+    void aLateKeychainNeitherFillsAnotherFormNorConnectsAfterCancel() {
+        desk.keychain = new CompletableFuture<>();
+        dialog.openSaved(ConnectionSettings.to("shop", List.of(SEED)));
+        dialog.cancel();
+        dialog.openNew();
+
+        desk.keychain.complete(Secrets.typed("of the shop", ""));
+
+        assertThat(dialog.password().get()).isEmpty();
+        assertThat(desk.opened).isEmpty();
+    }
+
+    @Test
     void aPastedUriFillsItsFieldsAndNoPasswordStaysAmongTheAddresses() {
         dialog.openNew();
         dialog.seeds().set("rediss://ann:sesame@localhost:6380");
@@ -165,6 +178,7 @@ class ConnectViewModelTest {
         private final List<ConnectionSettings> opened = new ArrayList<>();
         private final List<String> passwords = new ArrayList<>();
         private final List<String> renamed = new ArrayList<>();
+        private CompletableFuture<Secrets> keychain = CompletableFuture.completedFuture(Secrets.typed("kept", ""));
         private ConnectReport answer = report(Optional.empty());
 
         Desk refusing(TroubleKind kind) {
@@ -184,7 +198,7 @@ class ConnectViewModelTest {
 
         @Override
         public CompletionStage<Secrets> secretsOf(String name) {
-            return CompletableFuture.completedFuture(Secrets.typed("kept", ""));
+            return keychain;
         }
 
         @Override

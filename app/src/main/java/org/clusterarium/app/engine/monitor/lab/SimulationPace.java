@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.lab;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.clusterarium.model.watch.SimulationClock;
@@ -14,7 +15,7 @@ final class SimulationPace implements SimulationClock {
     /** A search for the next event gives up after ten virtual minutes. */
     private static final long SEARCH_MICROS = 600_000_000;
 
-    private volatile Goal wish = new Goal(1, Long.MAX_VALUE, lab -> false);
+    private final AtomicReference<Goal> wish = new AtomicReference<>(new Goal(1, Long.MAX_VALUE, lab -> false));
     private double owedMicros;
 
     /**
@@ -29,12 +30,12 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public double speed() {
-        return wish.speed();
+        return wish.get().speed();
     }
 
     @Override
     public void run(double speed) {
-        wish = speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING;
+        wish.set(speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING);
     }
 
     @Override
@@ -68,12 +69,12 @@ final class SimulationPace implements SimulationClock {
 
     private void searchFor(Predicate<VirtualLab> what) {
         // a negative limit is relative: it counts from the simulated time at which the search begins
-        wish = new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what);
+        wish.set(new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what));
     }
 
     @Override
     public void runTo(long micros) {
-        wish = new Goal(AS_FAST_AS_POSSIBLE, micros, lab -> false);
+        wish.set(new Goal(AS_FAST_AS_POSSIBLE, micros, lab -> false));
     }
 
     /**
@@ -82,35 +83,29 @@ final class SimulationPace implements SimulationClock {
      * @param elapsedNanos real time since the last call
      */
     void letGoBy(VirtualLab lab, long elapsedNanos) {
-        Goal now = wish;
+        Goal now = wish.get();
         if (now.untilMicros() < 0) {
+            Goal relative = now;
             now = new Goal(now.speed(), lab.nowMicros() - now.untilMicros(), now.isReached());
-            wish = now;
+            wish.compareAndSet(relative, now);
         }
         owedMicros = now.speed() == AS_FAST_AS_POSSIBLE
                 ? Double.MAX_VALUE
                 : owedMicros + now.speed() * TimeUnit.NANOSECONDS.toMicros(elapsedNanos);
         long sliceEnd = System.nanoTime() + SLICE_NANOS;
-        while (owedMicros >= 1 && wish == now) {
+        while (owedMicros >= 1 && wish.get() == now) {
             long left = now.untilMicros() - lab.nowMicros();
             long step = (long) Math.min(Math.min(owedMicros, CHUNK_MICROS), Math.max(0, left));
             owedMicros -= step;
             if (left <= 0 || lab.runTowards(now.isReached(), step)) {
                 owedMicros = 0;
-                stop(now);
+                wish.compareAndSet(now, NOTHING);
                 return;
             }
             if (System.nanoTime() >= sliceEnd) {
                 // if this computer is too slow, drop the remaining time instead of catching up later
                 owedMicros = 0;
             }
-        }
-    }
-
-    /** Pauses the simulation, unless another goal was set in the meantime. */
-    private synchronized void stop(Goal reached) {
-        if (wish == reached) {
-            wish = NOTHING;
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.backup;
 
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -129,10 +130,8 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                 .collect(Collectors.groupingBy(slot -> owners[slot]))
                 .forEach((owner, its) -> slots.put(owner, SlotSet.ofSlots(its)));
         long[] keys = new long[HashSlot.COUNT];
-        SlotKeys counter = new SlotKeys(gateway, databases);
+        SlotKeys counter = new SlotKeys(BlockingGateway.of(gateway), databases);
         slots.forEach((owner, its) -> counter.at(owner.address(), its)
-                .toCompletableFuture()
-                .join()
                 .forEach((slot, count) -> keys[slot] = count));
         return keys;
     }

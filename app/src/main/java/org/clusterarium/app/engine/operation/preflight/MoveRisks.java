@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation.preflight;
 
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -216,9 +218,9 @@ public final class MoveRisks {
     }
 
     private CompletableFuture<KeyWeights.Weights> weigh(NodeId source, SlotSet slots, long maxKeys, ScanPace pace) {
-        return new KeyWeights(context.gateway(), capabilities.databases(), pace)
-                .at(context.routes().addressOf(source), slots, maxKeys)
-                .toCompletableFuture();
+        KeyWeights scan = new KeyWeights(BlockingGateway.of(context.gateway()), capabilities.databases(), pace);
+        NodeAddress address = context.routes().addressOf(source);
+        return CompletableFuture.supplyAsync(() -> scan.at(address, slots, maxKeys), Thread::startVirtualThread);
     }
 
     private static Map<NodeId, KeyWeights.Weights> joined(Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked) {

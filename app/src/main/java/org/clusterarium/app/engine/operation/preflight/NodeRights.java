@@ -48,22 +48,24 @@ final class NodeRights {
     }
 
     /** @param login user name to assume if the server does not answer ACL WHOAMI */
-    static CompletionStage<Answer> ask(ClusterGateway gateway, NodeAddress node, String login, Need need) {
+    static Answer ask(ClusterGateway gateway, NodeAddress node, String login, Need need) {
         return new NodeRights(gateway, node, login, need).ask();
     }
 
-    private CompletionStage<Answer> ask() {
-        return gateway.send(node, NodeCommand.of("ACL", "WHOAMI")).thenCompose(reply -> {
-            if (reply instanceof NodeReply.Unreachable) {
-                // each further query would run into the same timeout
-                return CompletableFuture.completedStage(answer());
-            }
-            user = reply.name().orElse(user);
-            return askAbout(0, need.rights())
-                    .thenCompose(asked -> askInOthers())
-                    .thenCompose(asked -> tryUntold())
-                    .thenApply(tried -> answer());
-        });
+    private Answer ask() {
+        NodeReply whoAmI = send(0, List.of(NodeCommand.of("ACL", "WHOAMI"))).getFirst();
+        // without a reply, each further query would run into the same timeout
+        if (whoAmI.answered()) {
+            user = whoAmI.name().orElse(user);
+            askAbout(0, List.copyOf(need.rights()));
+            askInOtherDatabases();
+            tryHarmlessCommands();
+        }
+        return answer();
+    }
+
+    private List<NodeReply> send(int database, List<NodeCommand> commands) {
+        return commands.isEmpty() ? List.of() : gateway.sendAll(node, database, commands).toCompletableFuture().join();
     }
 
     private Answer answer() {
@@ -74,53 +76,45 @@ final class NodeRights {
         return new Answer(user, lacking, unknown, hasSelectors);
     }
 
-    /** Repeats the check in the other databases: since Valkey 9.1 a user can be limited to some, and a reply holds only for the selected one. */
-    private CompletionStage<?> askInOthers() {
-        CompletionStage<?> all = CompletableFuture.completedStage(null);
+    /** Since Valkey 9.1 a user can be limited to some databases, and a reply holds only for the selected one. */
+    private void askInOtherDatabases() {
         if (lacking.contains(SELECT) || !hasSelectors) {
-            return all;
+            return;
         }
         List<String> onData = need.rights().stream()
                 .filter(right -> AclRights.isOnData(right) && !lacking.contains(right))
                 .toList();
         for (int database : need.databases()) {
             if (database > 0) {
-                all = all.thenCompose(before -> askAbout(database, onData));
+                askAbout(database, onData);
             }
         }
-        return all;
     }
 
-    private CompletionStage<?> askAbout(int database, Iterable<String> rights) {
-        List<String> asked = new ArrayList<>();
-        rights.forEach(asked::add);
-        List<NodeCommand> questions =
-                asked.stream().map(right -> AclRights.question(user, right)).toList();
-        return gateway.sendAll(node, database, questions).thenCompose(replies -> {
-            List<String> unanswered = new ArrayList<>();
-            for (int i = 0; i < asked.size(); i++) {
-                if (!isNoted(asked.get(i), replies.get(i), database)) {
-                    unanswered.add(asked.get(i));
-                }
+    /** Asks with ACL DRYRUN, and with a script where that gives no answer. */
+    private void askAbout(int database, List<String> rights) {
+        List<NodeReply> replies = send(database, rights.stream().map(right -> AclRights.question(user, right)).toList());
+        List<String> unanswered = new ArrayList<>();
+        for (int i = 0; i < rights.size(); i++) {
+            if (!isNoted(rights.get(i), replies.get(i), database)) {
+                unanswered.add(rights.get(i));
             }
-            return askByScript(database, unanswered);
-        });
+        }
+        askByScript(database, unanswered);
     }
 
-    private CompletionStage<?> askByScript(int database, List<String> rights) {
-        List<NodeCommand> scripts = rights.stream().map(AclRights::script).toList();
-        return gateway.sendAll(node, database, scripts).thenAccept(replies -> {
-            for (int i = 0; i < rights.size(); i++) {
-                if (replies.get(i) instanceof NodeReply.Int may) {
-                    hasSelectors = true;
-                    if (may.value() == 0) {
-                        lacking.add(rights.get(i));
-                    }
-                } else {
-                    untold.add(rights.get(i));
+    private void askByScript(int database, List<String> rights) {
+        List<NodeReply> replies = send(database, rights.stream().map(AclRights::script).toList());
+        for (int i = 0; i < rights.size(); i++) {
+            if (replies.get(i) instanceof NodeReply.Int allowed) {
+                hasSelectors = true;
+                if (allowed.value() == 0) {
+                    lacking.add(rights.get(i));
                 }
+            } else {
+                untold.add(rights.get(i));
             }
-        });
+        }
     }
 
     private boolean isNoted(String right, NodeReply reply, int database) {
@@ -144,27 +138,17 @@ final class NodeRights {
         return true;
     }
 
-    private CompletionStage<?> tryUntold() {
-        List<String> tried = new ArrayList<>();
-        List<NodeCommand> commands = new ArrayList<>();
-        for (String right : untold) {
-            Optional<NodeCommand> harmless = AclRights.harmless(right);
-            harmless.ifPresent(command -> {
-                tried.add(right);
-                commands.add(command);
-            });
-        }
-        if (commands.isEmpty()) {
-            return CompletableFuture.completedStage(null);
-        }
-        return gateway.sendAll(node, commands).thenAccept(replies -> {
-            for (int i = 0; i < tried.size(); i++) {
-                Consumer<String> noted = isDenied(replies.get(i))
-                        ? lacking::add
-                        : isUnknown(replies.get(i)) ? unknown::add : untold::add;
-                noted.accept(tried.get(i));
+    /** Tests the rights that are still open, each with a command that changes nothing. */
+    private void tryHarmlessCommands() {
+        List<String> tried = untold.stream().filter(right -> AclRights.harmless(right).isPresent()).toList();
+        List<NodeReply> replies = send(0, tried.stream().flatMap(right -> AclRights.harmless(right).stream()).toList());
+        for (int i = 0; i < tried.size(); i++) {
+            if (isDenied(replies.get(i))) {
+                lacking.add(tried.get(i));
+            } else if (isUnknown(replies.get(i))) {
+                unknown.add(tried.get(i));
             }
-        });
+        }
     }
 
     private static boolean isDenied(NodeReply reply) {

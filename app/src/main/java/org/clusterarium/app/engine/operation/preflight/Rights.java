@@ -152,8 +152,7 @@ public final class Rights {
     private static CompletableFuture<NodeRights.Answer> ask(
             ClusterGateway gateway, SecretSupplier secrets, NodeAddress node, Need need) {
         String login = login(secrets, node);
-        return NodeRights.ask(gateway, node, login, need)
-                .toCompletableFuture()
+        return CompletableFuture.supplyAsync(() -> NodeRights.ask(gateway, node, login, need), Thread::startVirtualThread)
                 .exceptionally(silent -> new NodeRights.Answer(login, Set.of(), Set.of(), true));
     }
 

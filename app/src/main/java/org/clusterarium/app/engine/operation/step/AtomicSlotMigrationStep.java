@@ -266,8 +266,8 @@ final class AtomicSlotMigrationStep implements Step {
     /** How many keys of the slots of this round a node has. */
     private long countKeys(StepIo io, NodeId node) {
         SlotKeys counter =
-                new SlotKeys(context.gateway(), context.capabilities().databases());
-        return io.await(counter.at(context.addressOf(node), move.move().slots())).values().stream()
+                new SlotKeys(io.blocking(context.gateway()), context.capabilities().databases());
+        return counter.at(context.addressOf(node), move.move().slots()).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }

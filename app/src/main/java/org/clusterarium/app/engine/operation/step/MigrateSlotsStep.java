@@ -52,7 +52,6 @@ final class MigrateSlotsStep implements Step {
     private final SlotMove move;
     private final ServerCapabilities capabilities;
     private final RunnerOptions options;
-    private final SlotKeys counter;
     private final Map<Integer, SlotSituation> situations = new HashMap<>();
 
     MigrateSlotsStep(StepContext context, SlotMove move) {
@@ -60,7 +59,6 @@ final class MigrateSlotsStep implements Step {
         this.move = move;
         capabilities = context.capabilities();
         options = context.options();
-        counter = new SlotKeys(context.gateway(), capabilities.databases());
     }
 
     @Override
@@ -175,7 +173,7 @@ final class MigrateSlotsStep implements Step {
     private int openSlots(StepIo io) {
         OperationPace pace = context.throttle().pace();
         return pace.isLimited()
-                ? pace.openSlots(io.await(counter.at(source(), move.slots())).values(), options.openSlots())
+                ? pace.openSlots(counter(io).at(source(), move.slots()).values(), options.openSlots())
                 : capabilities.openSlots(move, options.openSlots());
     }
 
@@ -190,8 +188,8 @@ final class MigrateSlotsStep implements Step {
         if (!capabilities.mayHoldBigKeys(move.source())) {
             return how;
         }
-        KeyWeights.Weights weights = io.await(new KeyWeights(context.gateway(), how.databases(), ScanPace.FREE)
-                .at(source(), move.slots(), MAX_WEIGHED));
+        KeyWeights.Weights weights = new KeyWeights(io.blocking(context.gateway()), how.databases(), ScanPace.FREE)
+                .at(source(), move.slots(), MAX_WEIGHED);
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
                 .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
                 .ifPresent(key -> {
@@ -206,15 +204,14 @@ final class MigrateSlotsStep implements Step {
      */
     private void requireEmptyTarget(StepIo io, MoveOptions how) {
         Map<Integer, Long> found =
-                io.await(counter.at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH)));
+                counter(io).at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH));
         if (!found.isEmpty()) {
             throw new RefusedException(
                     PlanObstacle.KEYS_IN_THE_WAY,
                     target().hostAndPort(),
                     found.values().stream().mapToLong(Long::longValue).sum(),
                     SlotSet.ofSlots(found.keySet()).toString(),
-                    PlanObstacle.oneIs(io.await(
-                            counter.one(target(), found.keySet().iterator().next()))));
+                    PlanObstacle.oneIs(counter(io).one(target(), found.keySet().iterator().next())));
         }
     }
 
@@ -255,5 +252,9 @@ final class MigrateSlotsStep implements Step {
                         PlanObstacle.SLOTS_FAILED,
                         SlotSet.ofSlots(failures.keySet()).toString(),
                         failures.values().stream().distinct().toList());
+    }
+
+    private SlotKeys counter(StepIo io) {
+        return new SlotKeys(io.blocking(context.gateway()), capabilities.databases());
     }
 }

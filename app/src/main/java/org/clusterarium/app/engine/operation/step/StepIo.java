@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -342,6 +344,11 @@ public final class StepIo {
         boolean said = mayProceed;
         mayProceed = false;
         return said;
+    }
+
+    /** A gateway that waits as {@link #await} does, for helpers that also run outside steps. */
+    BlockingGateway blocking(ClusterGateway gateway) {
+        return new BlockingGateway(gateway, this::await);
     }
 
     /** Clears the reason for waiting that is shown to the user. */

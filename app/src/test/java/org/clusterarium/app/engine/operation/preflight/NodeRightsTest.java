@@ -68,9 +68,7 @@ class NodeRightsTest {
 
     private static NodeRights.Answer ask(List<String> rights, List<Integer> databases, UnaryOperator<String> answers) {
         Need need = new Need(new TreeSet<>(rights), new TreeSet<>(databases));
-        return NodeRights.ask(new Server(answers), NODE, "ann", need)
-                .toCompletableFuture()
-                .join();
+        return NodeRights.ask(new Server(answers), NODE, "ann", need);
     }
 
     @Test
