@@ -487,10 +487,7 @@
         </property>
       </activation>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <test.excludedGroups>nightly</test.excludedGroups>
@@ -503,10 +500,7 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
     </profile>
     <profile>
@@ -518,10 +512,7 @@
         </property>
       </activation>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <shellFiles.skip>true</shellFiles.skip>
@@ -546,10 +537,7 @@
       <!-- mvn -Pbench verify: only the benchmarks of src-test run -->
       <id>bench</id>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -574,10 +562,7 @@
       <!-- mvn -Pslow verify: also the tests tagged "slow". CI runs them for every push -->
       <id>slow</id>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <test.excludedGroups>nightly</test.excludedGroups>
@@ -587,10 +572,7 @@
       <!-- mvn -Pnightly verify: all tests, also those tagged "nightly", which take long and rarely fail alone -->
       <id>nightly</id>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <test.excludedGroups/>
@@ -601,10 +583,7 @@
       <!-- mvn -Pinstaller package: the packages of this system, in installer/target/packages -->
       <id>installer</id>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -614,10 +593,7 @@
       <!-- mvn -Pscreenshots verify: draws the pictures of the documents into screenshots -->
       <id>screenshots</id>
       <modules>
-        <module>src-test/format</module>
-        <module>installer</module>
-        <module>screenshots</module>
-        <module>src-test</module>
+        <module>.mvn/others</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
