@@ -34,7 +34,6 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <atlantafx.version>2.1.0</atlantafx.version>
-    <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.50.0</errorprone.version>
@@ -252,11 +251,6 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.awaitility</groupId>
-        <artifactId>awaitility</artifactId>
-        <version>${awaitility.version}</version>
       </dependency>
       <dependency>
         <groupId>org.testfx</groupId>

@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.clusterarium</groupId>
+      <artifactId>clusterarium-model</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>

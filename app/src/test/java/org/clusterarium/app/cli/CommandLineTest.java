@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.clusterarium.app.engine.session.Environment;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TakenPorts;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,7 +175,7 @@ class CommandLineTest {
 
     @Test
     void aLabOnAPortInUseFailsAndNamesThePort() throws Exception {
-        int port = RealRedis.freePort();
+        int port = FreePorts.next(1);
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getByName(TakenPorts.hostAddress(0)))) {
             assertThat(execute("lab", "run", "--base-port", "" + taken.getLocalPort()))
                     .isEqualTo(CommandLine.ExitCode.SOFTWARE);

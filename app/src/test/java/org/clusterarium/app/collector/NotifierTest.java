@@ -15,10 +15,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.engine.connect.SystemCommands;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.text.OperatingSystem;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.words.IncidentWords;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,7 @@ class NotifierTest {
             notifier.send(Notification.test(0), channels);
             notifier.send(Notification.test(1), channels);
 
-            Eventually.isTrue("the refusal is told", () -> !complaints.isEmpty());
+            Await.until("the refusal is told", () -> !complaints.isEmpty());
         } finally {
             webhook.stop(0);
         }

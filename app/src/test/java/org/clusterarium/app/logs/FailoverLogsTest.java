@@ -18,8 +18,6 @@ import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -28,6 +26,8 @@ import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,9 +67,9 @@ class FailoverLogsTest {
     private List<String> compare(TestServer version, int number) throws IOException {
         Path logs = Files.createDirectories(folder.resolve(version + "-" + number));
         Sightings seen;
-        try (RealCluster cluster = RealCluster.start(version, 3, 3);
+        try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3);
                 ClusterSession session = watch(cluster)) {
-            Eventually.isTrue("all are in sync", () -> isWhole(session.latest()));
+            Await.until("all are in sync", () -> isWhole(session.latest()));
             long start = WallClock.micros();
             failOver(cluster, session, number % 3);
             seen = new Sightings(session.timeline(), start);
@@ -90,20 +90,20 @@ class FailoverLogsTest {
         return differences;
     }
 
-    private static void failOver(RealCluster cluster, ClusterSession session, int killed) {
+    private static void failOver(TestDeployment cluster, ClusterSession session, int killed) {
         ClusterNode master = session.latest().topology().nodes().stream()
                 .filter(node -> node.address().port()
                         == cluster.server(killed).address().port())
                 .findFirst()
                 .orElseThrow();
         cluster.server(killed).kill();
-        Eventually.isTrue(
+        Await.until(
                 "a replica took over",
                 () -> session.latest().health().ok()
                         && !session.latest().answers(master.id())
                         && session.latest().topology().slotsOf(master.id()).isEmpty());
         cluster.server(killed).startAgain();
-        Eventually.isTrue("it is back as a replica", () -> isWhole(session.latest()));
+        Await.until("it is back as a replica", () -> isWhole(session.latest()));
     }
 
     private static boolean isWhole(DeploymentSnapshot now) {
@@ -125,7 +125,7 @@ class FailoverLogsTest {
                                                 .isMaster()));
     }
 
-    private static ClusterSession watch(RealCluster cluster) {
+    private static ClusterSession watch(TestDeployment cluster) {
         ClusterSession session = new ClusterSession(
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, LIMITS),

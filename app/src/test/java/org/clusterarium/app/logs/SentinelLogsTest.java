@@ -17,8 +17,6 @@ import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.SentinelWatch;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -33,6 +31,8 @@ import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
@@ -50,11 +50,11 @@ class SentinelLogsTest {
     @TempDir
     Path folder;
 
-    private final List<RealRedis> processes = new ArrayList<>();
+    private final List<RedisProcess> processes = new ArrayList<>();
 
     @AfterEach
     void stop() {
-        processes.forEach(RealRedis::close);
+        processes.forEach(RedisProcess::close);
         processes.clear();
     }
 
@@ -76,24 +76,24 @@ class SentinelLogsTest {
     }
 
     private void start(TestServer version) throws IOException {
-        RealRedis master = RealRedis.start(version);
+        RedisProcess master = RedisProcess.start(version);
         String port = Integer.toString(master.address().port());
         processes.add(master);
         for (int i = 0; i < 2; i++) {
-            processes.add(RealRedis.start(version, "--replicaof", "127.0.0.1", port));
+            processes.add(RedisProcess.start(version, "--replicaof", "127.0.0.1", port));
         }
         // otherwise Sentinels would find the replicas only ten seconds later
-        Eventually.isTrue("both replicas have the data", () -> master.log().split("succeeded").length == 3);
+        Await.until("both replicas have the data", () -> master.log().split("succeeded").length == 3);
         String watched = "sentinel monitor main 127.0.0.1 " + port
                 + " 2\nsentinel down-after-milliseconds main 2000\nsentinel failover-timeout main 10000\n";
         for (int i = 0; i < 3; i++) {
             Path file = Files.writeString(Files.createTempFile(folder, "sentinel", ".conf"), watched);
-            processes.add(RealRedis.startSentinel(version, file));
+            processes.add(RedisProcess.startSentinel(version, file));
         }
     }
 
     private Sightings failOver() {
-        RealRedis master = processes.getFirst();
+        RedisProcess master = processes.getFirst();
         List<NodeAddress> addresses =
                 processes.stream().map(one -> one.address().withoutBus()).toList();
         RecordedTimeline timeline = new RecordedTimeline();
@@ -121,12 +121,12 @@ class SentinelLogsTest {
             session.watchedBy(sentinels::latest);
             sentinels.start();
             session.start();
-            Eventually.isTrue("all know each other", () -> isWhole(session.latest()));
+            Await.until("all know each other", () -> isWhole(session.latest()));
             long start = WallClock.micros();
             master.kill();
-            Eventually.isTrue("all Sentinels name the new master", () -> count(timeline, "+switch-master") == 3);
+            Await.until("all Sentinels name the new master", () -> count(timeline, "+switch-master") == 3);
             master.startAgain();
-            Eventually.isTrue(
+            Await.until(
                     "it is back as a replica",
                     () -> count(timeline, "+convert-to-slave") > 0 && isWhole(session.latest()));
             return new Sightings(timeline, start);
@@ -156,7 +156,7 @@ class SentinelLogsTest {
     }
 
     private Recording readLogs(Path logs) throws IOException {
-        for (RealRedis one : processes) {
+        for (RedisProcess one : processes) {
             Files.writeString(logs.resolve(one.address().port() + ".log"), one.log());
         }
         return LogReading.read(

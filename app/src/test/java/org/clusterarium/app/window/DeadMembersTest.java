@@ -18,8 +18,8 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.CrowdedNode;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -44,7 +44,7 @@ class DeadMembersTest {
                     view.viewModel().watch(session);
                     return true;
                 });
-                Eventually.isTrue(
+                Await.until(
                         "all members are shown",
                         () -> onWindowThread(() -> view.viewModel()
                                         .moment()

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.Page;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -35,20 +35,19 @@ class LabLifecycleTest {
         RunningLabs running = new RunningLabs(window);
         try (LabLifecycle lifecycle = new LabLifecycle(window, running, () -> LabSession.start("lab", options))) {
             lifecycle.start();
-            Eventually.isTrue("the page tells of the start", () -> shows(Page.Loading.class));
+            Await.until("the page tells of the start", () -> shows(Page.Loading.class));
             Page.Loading loading = (Page.Loading) window.page().get();
-            Eventually.isTrue("the lab runs", () -> lifecycle.lab().isPresent());
+            Await.until("the lab runs", () -> lifecycle.lab().isPresent());
             loading.cancel().run();
-            Eventually.isTrue("the page tells of the end", () -> shows(Page.Failure.class));
+            Await.until("the page tells of the end", () -> shows(Page.Failure.class));
             assertThat(lifecycle.lab()).isEmpty();
 
             ((Page.Failure) window.page().get()).retry().run();
-            Eventually.isTrue("the lab runs again", () -> lifecycle.lab().isPresent());
-            Eventually.isTrue("the lab is shown", () -> shows(Page.Watching.class));
+            Await.until("the lab runs again", () -> lifecycle.lab().isPresent());
+            Await.until("the lab is shown", () -> shows(Page.Watching.class));
 
             running.end(lifecycle.lab().orElseThrow().cluster());
-            Eventually.isTrue(
-                    "the user has ended the lab", () -> lifecycle.lab().isEmpty() && !shows(Page.Watching.class));
+            Await.until("the user has ended the lab", () -> lifecycle.lab().isEmpty() && !shows(Page.Watching.class));
         }
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.TakenPorts;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.lesson.Experiment;
@@ -18,6 +17,7 @@ import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.shell.WindowSettings;
@@ -86,13 +86,13 @@ class LessonRunTest extends LessonClaims {
                 window.lesson().open(lesson);
                 return true;
             });
-            Eventually.isTrue("the lab is there", () -> get(window.lesson()::isReady));
+            Await.until("the lab is there", () -> get(window.lesson()::isReady));
             for (Experiment experiment : experiments) {
                 get(() -> {
                     window.lesson().begin(experiment);
                     return true;
                 });
-                Eventually.isTrue(() -> get(() -> waitingFor(experiment)), () -> isDone(experiment));
+                Await.until(() -> get(() -> waitingFor(experiment)), () -> isDone(experiment));
                 get(() -> {
                     note(
                             window.lesson().result(experiment).orElseThrow(),

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Terminal;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.lesson.Lesson;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,7 @@ class LessonsOnRealServersTest extends LessonClaims {
                 .filter(Experiment.Do.class::isInstance)
                 .map(step -> ((Experiment.Do) step).fault())
                 .toList();
-        try (RealLab lab = new RealLab(server, options, faults, folder)) {
+        try (RealServerLab lab = new RealServerLab(server, options, faults, folder)) {
             lab.form();
             try (RealLabWatch watch = new RealLabWatch(lab, options.masterNames())) {
                 Deployment watched = watch.session();
@@ -98,12 +98,12 @@ class LessonsOnRealServersTest extends LessonClaims {
         }
     }
 
-    private ExperimentDriver carryOut(Experiment experiment, RealLab lab, Deployment watched) {
+    private ExperimentDriver carryOut(Experiment experiment, RealServerLab lab, Deployment watched) {
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         Terminal terminal = line -> CompletableFuture.completedStage(lab.type(line));
         ExperimentDriver driver =
                 new ExperimentDriver(experiment, watched, Optional.of(terminal), Runnable::run, failure::complete);
-        Eventually.isTrue(
+        Await.until(
                 () -> driver.run().waitsFor() + " after " + driver.run().typed() + ", with logs in " + folder,
                 TIMEOUT,
                 () -> {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class OwnLabsTest {
     void theNameOfALabFollowsTheLanguageOfTheWindow() {
         try (OwnLabs labs = new OwnLabs(window)) {
             labs.start(new NewLab(NewLab.Kind.SENTINELS, false, 1, 1, 1, 1, 5_000, 0));
-            Eventually.isTrue("the lab is shown", this::isShown);
+            Await.until("the lab is shown", this::isShown);
             assertThat(window.deployments().getFirst().name()).isEqualTo("one master, one Sentinel");
             window.switchLanguage();
             assertThat(window.deployments().getFirst().name()).isEqualTo("1 个主节点，1 个 Sentinel");
@@ -39,7 +39,7 @@ class OwnLabsTest {
     void theCopyOfAPausedSimulationHasItsNodeTimeout() {
         try (OwnLabs labs = new OwnLabs(window)) {
             labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 0, 0, 2_000, 7));
-            Eventually.isTrue("the simulation is shown", this::isShown);
+            Await.until("the simulation is shown", this::isShown);
             Deployment original = window.deployments().getFirst();
             original.clock().orElseThrow().run(0);
 
@@ -54,7 +54,7 @@ class OwnLabsTest {
     void theNamesOfSimulationsAndOfTheirCopiesFollowTheLanguageOfTheWindow() {
         try (OwnLabs labs = new OwnLabs(window)) {
             labs.start(new NewLab(NewLab.Kind.SENTINELS, true, 1, 1, 1, 1, 5_000, 7));
-            Eventually.isTrue("the simulation is shown", this::isShown);
+            Await.until("the simulation is shown", this::isShown);
             Deployment original = window.deployments().getFirst();
             Deployment copy =
                     labs.simulations().copy(original).toCompletableFuture().join();

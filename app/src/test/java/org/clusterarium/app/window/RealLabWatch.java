@@ -25,17 +25,17 @@ import org.clusterarium.simulator.workload.ProbeOptions;
 import org.clusterarium.simulator.workload.ProbeWorkload;
 import org.clusterarium.simulator.workload.WriteCheck;
 
-/** Writes to a {@link RealLab} as to every lab, and watches it as the program watches the servers of its users. */
+/** Writes to a {@link RealServerLab} as to every lab, and watches it as the program watches the servers of its users. */
 final class RealLabWatch implements AutoCloseable {
     private final ProbeWorkload probe;
     private final Optional<SentinelWatch> sentinels;
     private final ClusterSession session;
 
-    RealLabWatch(RealLab lab, List<String> masterNames) {
+    RealLabWatch(RealServerLab lab, List<String> masterNames) {
         probe = masterNames.isEmpty()
                 ? ProbeWorkload.start(
-                        lab.seeds(), ProbeOptions.DEFAULT.onlyTo(any -> true, lab.password()), RealLab::nowMicros)
-                : ProbeWorkload.start(lab.sentinels(), masterNames, ProbeOptions.DEFAULT, RealLab::nowMicros);
+                        lab.seeds(), ProbeOptions.DEFAULT.onlyTo(any -> true, lab.password()), RealServerLab::nowMicros)
+                : ProbeWorkload.start(lab.sentinels(), masterNames, ProbeOptions.DEFAULT, RealServerLab::nowMicros);
         SecretSupplier secrets = node -> lab.password().map(text -> NodeSecret.of("", text.toCharArray()));
         ServerGateway gateway =
                 new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT));
@@ -44,9 +44,9 @@ final class RealLabWatch implements AutoCloseable {
                 .map(any -> new SentinelWatch(
                         new SentinelWatch.Sources(lab.sentinels(), Optional::empty),
                         gateway,
-                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), RealLab::nowMicros),
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), RealServerLab::nowMicros),
                         () -> AddressMap.EMPTY,
-                        RealLab::nowMicros,
+                        RealServerLab::nowMicros,
                         lab.timeline()::append,
                         () -> {}));
         ReplicationAssembler lens = new ReplicationAssembler();
@@ -59,7 +59,7 @@ final class RealLabWatch implements AutoCloseable {
                         (id, announced) -> announced,
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(lens.look(MemberViews.withoutRemoved(answers)), told())),
-                RealLab::nowMicros,
+                RealServerLab::nowMicros,
                 () -> new Surroundings(List.of(), Map.of(), List.of(), false, probe.report()));
         session.watchedBy(this::told);
         WriteCheck check = new WriteCheck(probe::verify);

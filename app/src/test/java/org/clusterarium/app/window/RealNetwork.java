@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.clusterarium.app.support.Eventually;
+import org.clusterarium.testservers.Await;
 
 /**
  * Cuts and delays the traffic between real servers, which needs no rights this way: they announce ports of relays, and listen behind them. Clients are not
@@ -60,7 +60,7 @@ final class RealNetwork implements AutoCloseable {
     void awaitWritesUnderWay(String host) {
         if (delayNanos > 0) {
             held = host;
-            Eventually.isTrue("writes are on their way", () -> heldWrites.get() >= BATCHES_IN_A_DELAY);
+            Await.until("writes are on their way", () -> heldWrites.get() >= BATCHES_IN_A_DELAY);
         }
     }
 

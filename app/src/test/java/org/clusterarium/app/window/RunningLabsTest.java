@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.RecordedDeployment;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
@@ -53,7 +53,7 @@ class RunningLabsTest {
         running.end(future);
         Thread next = Thread.ofVirtual().start(() -> assertThatNoException().isThrownBy(running::awaitEnded));
 
-        Eventually.isTrue("the next lab waits", () -> next.getState() == Thread.State.WAITING);
+        Await.until("the next lab waits", () -> next.getState() == Thread.State.WAITING);
         closing.complete(null);
 
         next.join();

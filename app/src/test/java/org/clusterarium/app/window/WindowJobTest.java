@@ -22,11 +22,11 @@ import javafx.stage.Window;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.launch.Console;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TakenPorts;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,7 @@ class WindowJobTest {
                         System.getProperty("java.class.path"),
                         WindowJobTest.class.getName(),
                         folder.toString(),
-                        Integer.toString(RealRedis.freePort()))
+                        Integer.toString(FreePorts.next(10)))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -83,12 +83,12 @@ class WindowJobTest {
                         .run(new LabOptions(3, 3, 1, port, 5_000), settings -> new Opening.Lab()),
                 task -> Thread.ofPlatform().daemon().start(task));
 
-        Eventually.isTrue(
+        Await.until(
                 "the window is open",
                 () -> onWindowThread(() -> !Window.getWindows().isEmpty()));
         WindowView view = onWindowThread(
                 () -> (WindowView) Window.getWindows().getFirst().getScene().getRoot());
-        Eventually.isTrue(
+        Await.until(
                 "the lab is watched",
                 () -> onWindowThread(() ->
                         view.viewModel().moment().snapshot().get().health().ok()));
@@ -99,7 +99,7 @@ class WindowJobTest {
             view.viewModel().switchTheme();
             return view.viewModel().settings().theme();
         });
-        Eventually.isTrue(
+        Await.until(
                 "the theme is remembered before the window closes",
                 () -> Files.exists(folder.resolve("settings.json"))
                         && WindowSettingsJson.read(new SettingsFile(folder.resolve("settings.json"))
@@ -139,7 +139,7 @@ class WindowJobTest {
                 answer.completeExceptionally(e);
             }
         };
-        Eventually.isTrue("the toolkit has started", () -> {
+        Await.until("the toolkit has started", () -> {
             try {
                 Platform.runLater(task);
                 return true;

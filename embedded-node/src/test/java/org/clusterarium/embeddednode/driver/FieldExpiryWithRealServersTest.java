@@ -11,7 +11,8 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hashes with expiring fields go from a Java node to the server that it answers as, and back: by MIGRATE, by replication and by file. */
 class FieldExpiryWithRealServersTest {
-    private static final int JAVA_PORT = 20851;
-    private static final int REAL_PORT = 20852;
+    private static final int JAVA_PORT = FreePorts.next(1);
+    private static final int REAL_PORT = FreePorts.next(1);
     private static final List<String> KEYS = List.of("small", "large");
     private static final String LATER = "4102444800000";
 
@@ -88,8 +89,8 @@ class FieldExpiryWithRealServersTest {
         EmbeddedNode node = EmbeddedNode.start(config(version), NodeTap.NONE);
         String before;
         try (BytesClient java = new BytesClient(JAVA_PORT);
-                RealServer real = RealServer.startProgram(
-                        program.server(), REAL_PORT, files, "--repl-diskless-sync-delay", "0")) {
+                RealServerClient real =
+                        RealServerClient.start(program, REAL_PORT, files, "--repl-diskless-sync-delay", "0")) {
             fill(java);
             before = shown(java);
             assertThat(before).contains(LATER);
@@ -120,7 +121,7 @@ class FieldExpiryWithRealServersTest {
         } finally {
             node.kill();
         }
-        try (RealServer real = RealServer.startProgram(program.server(), REAL_PORT, folder)) {
+        try (RealServerClient real = RealServerClient.start(program, REAL_PORT, folder)) {
             assertThat(shown(real)).isEqualTo(before);
         }
         node = EmbeddedNode.start(config(version), NodeTap.NONE);

@@ -15,7 +15,8 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.CapturedDataset;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,15 +27,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A redis-server starts from the files that a Java node left, and the other way round. */
 class FilesOfRealServersTest {
-    private static final int JAVA_PORT = 20831;
-    private static final int REAL_PORT = 20832;
+    private static final int JAVA_PORT = FreePorts.next(1);
+    private static final int REAL_PORT = FreePorts.next(1);
 
     @TempDir
     Path folder;
 
     @BeforeEach
     void needsARealServer() {
-        assumeTrue(RealServer.isInstalled(), "no redis-server on this machine: its files were not read");
+        assumeTrue(RealServerClient.isInstalled(), "no redis-server on this machine: its files were not read");
     }
 
     private EmbeddedNode startJava(boolean appendOnly) throws NodeStartException {
@@ -64,7 +65,8 @@ class FilesOfRealServersTest {
     }
 
     private List<Object> ofReal(boolean appendOnly, List<String> keys) throws Exception {
-        try (RealServer real = RealServer.start(REAL_PORT, folder, "--appendonly", appendOnly ? "yes" : "no")) {
+        try (RealServerClient real =
+                RealServerClient.start(REAL_PORT, folder, "--appendonly", appendOnly ? "yes" : "no")) {
             return CapturedDataset.shown(real, keys);
         }
     }
@@ -85,13 +87,13 @@ class FilesOfRealServersTest {
         }
     }
 
-    private RealServer startRedis88(String... options) throws Exception {
-        return RealServer.startProgram(TestServer.REDIS_8_8.server(), REAL_PORT, folder, options);
+    private RealServerClient startRedis88(String... options) throws Exception {
+        return RealServerClient.start(TestServer.REDIS_8_8, REAL_PORT, folder, options);
     }
 
     /** Returns the DUMP of the array "seats". It has elements of each kind, one of them compressed, and a cursor. */
     private Object saveArrayOfRedis88() throws Exception {
-        try (RealServer real = startRedis88()) {
+        try (RealServerClient real = startRedis88()) {
             real.call("ARINSERT", "seats", "short", "long".repeat(100), "42", "1.5");
             real.call("ARSET", "seats", "9000000000", "far");
             real.call("SET", "other", "text");
@@ -130,7 +132,7 @@ class FilesOfRealServersTest {
             assertThat(node.onExit().get(60, TimeUnit.SECONDS)).isZero();
         }
         assertThat(savedVersion()).isEqualTo("REDIS0014");
-        try (RealServer real = startRedis88("--appendonly", appendOnly ? "yes" : "no")) {
+        try (RealServerClient real = startRedis88("--appendonly", appendOnly ? "yes" : "no")) {
             assertThat(real.call("DUMP", "chairs")).isEqualTo(dumped);
             assertThat(real.call("DUMP", "copy")).isEqualTo(dumped);
             assertThat((Long) real.call("TTL", "chairs")).isPositive();
@@ -143,7 +145,7 @@ class FilesOfRealServersTest {
         EmbeddedNode node = startJava(false);
         Files.delete(folder.resolve("dump.rdb"));
         try (BytesClient client = new BytesClient(JAVA_PORT)) {
-            try (RealServer replica = startRedis88("--replicaof", "127.0.0.1", Integer.toString(JAVA_PORT))) {
+            try (RealServerClient replica = startRedis88("--replicaof", "127.0.0.1", Integer.toString(JAVA_PORT))) {
                 // a write before the first replica moves no offset, so WAIT would not wait for it
                 assertThat(client.call("WAIT", "1", "30000")).isEqualTo(1L);
                 client.call("COPY", "seats", "copy");
@@ -205,7 +207,7 @@ class FilesOfRealServersTest {
         } finally {
             node.kill();
         }
-        try (RealServer real = RealServer.startProgram(program.server(), REAL_PORT, folder)) {
+        try (RealServerClient real = RealServerClient.start(program, REAL_PORT, folder)) {
             real.call("CONFIG", "SET", "appendonly", "yes");
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
             while (!new String((byte[]) real.call("INFO", "persistence"), StandardCharsets.US_ASCII)

@@ -13,7 +13,7 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.RandomKeyspace;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
@@ -32,14 +32,13 @@ class InspectionTest {
 
     private EmbeddedNode node;
     private BytesClient java;
-    private RealServer real;
+    private RealServerClient real;
     private int port;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         Path files = Files.createDirectory(folder.resolve("real"));
-        real = RealServer.startProgram(
-                TestServer.REDIS_7.server(), FreePorts.next(1), files, "--enable-debug-command", "yes");
+        real = RealServerClient.start(TestServer.REDIS_7, FreePorts.next(1), files, "--enable-debug-command", "yes");
         port = FreePorts.next(1);
         ConfigStore config = new ConfigStore();
         config.set(Directives.PORT, (long) port);

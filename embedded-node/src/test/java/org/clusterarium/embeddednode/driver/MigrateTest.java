@@ -13,15 +13,16 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.CapturedDataset;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys of every captured form go from one server to another and back. */
 class MigrateTest {
-    private static final int JAVA_PORT = 20821;
-    private static final int OTHER_JAVA_PORT = 20822;
-    private static final int REAL_PORT = 20823;
+    private static final int JAVA_PORT = FreePorts.next(1);
+    private static final int OTHER_JAVA_PORT = FreePorts.next(1);
+    private static final int REAL_PORT = FreePorts.next(1);
 
     @TempDir
     Path folder;
@@ -80,7 +81,7 @@ class MigrateTest {
         EmbeddedNode one = start(JAVA_PORT, "");
         try (BytesClient from = new BytesClient(JAVA_PORT)) {
             from.call("SET", "k", "v");
-            assertThat(from.call("MIGRATE", "127.0.0.1", "20899", "k", "0", "1000"))
+            assertThat(from.call("MIGRATE", "127.0.0.1", "" + FreePorts.next(1), "k", "0", "1000"))
                     .isEqualTo("-IOERR error or timeout writing to target instance");
             assertThat(from.call("GET", "k")).isEqualTo(bytes("v"));
         } finally {
@@ -90,9 +91,9 @@ class MigrateTest {
 
     @Test
     void keysGoToARealServerAndBack() throws Exception {
-        assumeTrue(RealServer.isInstalled(), "no redis-server on this machine: nothing was migrated to one");
+        assumeTrue(RealServerClient.isInstalled(), "no redis-server on this machine: nothing was migrated to one");
         EmbeddedNode node = start(JAVA_PORT, "");
-        try (RealServer real = RealServer.start(REAL_PORT, folder);
+        try (RealServerClient real = RealServerClient.start(REAL_PORT, folder);
                 BytesClient java = new BytesClient(JAVA_PORT)) {
             List<String> keys = CapturedDataset.fill(java);
             assertThat(migrate(java, REAL_PORT, keys)).isEqualTo("OK");

@@ -16,7 +16,7 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.RandomKeyspace;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +63,7 @@ class ReloadTest {
     }
 
     private <T> T onReal(boolean appendOnly, boolean preamble, Use<T> use) throws Exception {
-        try (RealServer real = RealServer.start(
+        try (RealServerClient real = RealServerClient.start(
                 port, folder, "--appendonly", yes(appendOnly), "--aof-use-rdb-preamble", yes(preamble))) {
             await(() -> real.call("PING").equals("PONG"), "still loading");
             T result = use.of(real);
@@ -123,7 +123,8 @@ class ReloadTest {
         assertThat(before).hasSizeGreaterThan(50);
         assertThat(onJava(true, preamble, RandomKeyspace::of)).isEqualTo(before);
         assertThat(onJava(false, preamble, RandomKeyspace::of)).isEqualTo(before);
-        assumeTrue(RealServer.isInstalled(), "no redis-server on this machine: files were read by Java nodes only");
+        assumeTrue(
+                RealServerClient.isInstalled(), "no redis-server on this machine: files were read by Java nodes only");
         assertThat(onReal(true, preamble, RandomKeyspace::of)).isEqualTo(before);
         assertThat(onReal(false, preamble, RandomKeyspace::of)).isEqualTo(before);
     }
@@ -141,7 +142,7 @@ class ReloadTest {
     @ParameterizedTest
     @CsvSource({"4, true", "5, false"})
     void whatARealServerWroteIsTheSameOnAJavaNode(long seed, boolean preamble) throws Exception {
-        assumeTrue(RealServer.isInstalled(), "no redis-server on this machine: its files were not read");
+        assumeTrue(RealServerClient.isInstalled(), "no redis-server on this machine: its files were not read");
         Map<String, String> before = onReal(true, preamble, server -> write(server, new RandomKeyspace(seed)));
         assertThat(onJava(true, true, RandomKeyspace::of)).isEqualTo(before);
         assertThat(onJava(false, true, RandomKeyspace::of)).isEqualTo(before);

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -125,10 +125,11 @@ class ScriptsOnSocketsTest {
 
     @Test
     void aRealReplicaGetsLibrariesAndEffectsAndGivesThemBack(@TempDir Path realFolder) throws Exception {
-        assumeTrue(RealServer.isInstalled(), "redis-server is not installed");
+        assumeTrue(RealServerClient.isInstalled(), "redis-server is not installed");
         int realPort = FreePorts.next(1);
         try (RespSocket client = start(config -> {});
-                RealServer real = RealServer.start(realPort, realFolder, "--repl-diskless-sync-delay", "0")) {
+                RealServerClient real =
+                        RealServerClient.start(realPort, realFolder, "--repl-diskless-sync-delay", "0")) {
             client.call("FUNCTION", "LOAD", LIBRARY);
             real.call("REPLICAOF", "127.0.0.1", Integer.toString(port));
             await(() -> text(real.call("INFO", "replication")).contains("master_link_status:up"), "no full sync");

@@ -11,15 +11,16 @@ import java.util.concurrent.TimeUnit;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java node gives slots to a Valkey 9 server and takes them back by CLUSTER MIGRATESLOTS, while a client writes. */
 class SlotMigrationWithValkeyTest {
-    private static final int JAVA_PORT = 20861;
-    private static final int REAL_PORT = 20862;
+    private static final int JAVA_PORT = FreePorts.next(1);
+    private static final int REAL_PORT = FreePorts.next(1);
     private static final int KEYS = 2000;
     private static final int LAST_OF_JAVA = 7999;
 
@@ -118,8 +119,8 @@ class SlotMigrationWithValkeyTest {
     void slotsGoBothWaysWithoutLossAndTheLastOneMakesAReplica() throws Exception {
         Path files = Files.createDirectory(folder.resolve("real"));
         EmbeddedNode node = startJava();
-        try (RealServer server = RealServer.startProgram(
-                        TestServer.VALKEY_9.server(),
+        try (RealServerClient server = RealServerClient.start(
+                        TestServer.VALKEY_9,
                         REAL_PORT,
                         files,
                         "--cluster-enabled",

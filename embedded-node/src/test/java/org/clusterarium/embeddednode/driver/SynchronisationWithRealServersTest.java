@@ -12,7 +12,8 @@ import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.rdb.BytesClient;
 import org.clusterarium.embeddednode.data.rdb.CapturedDataset;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A full synchronisation carries keys of every type from a Java master to a real replica and from a real master to a Java replica. */
 class SynchronisationWithRealServersTest {
-    private static final int JAVA_PORT = 20841;
-    private static final int REAL_PORT = 20842;
+    private static final int JAVA_PORT = FreePorts.next(1);
+    private static final int REAL_PORT = FreePorts.next(1);
 
     @TempDir
     Path folder;
@@ -43,15 +44,15 @@ class SynchronisationWithRealServersTest {
         }
     }
 
-    private RealServer startReal(TestServer program) throws Exception {
-        return RealServer.startProgram(program.server(), REAL_PORT, folder, "--repl-diskless-sync-delay", "0");
+    private RealServerClient startReal(TestServer program) throws Exception {
+        return RealServerClient.start(program, REAL_PORT, folder, "--repl-diskless-sync-delay", "0");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7", "REDIS_8_6", "REDIS_8_8"})
     void everyTypeGoesBothWays(TestServer program) throws Exception {
         EmbeddedNode node = startJava();
-        try (RealServer real = startReal(program);
+        try (RealServerClient real = startReal(program);
                 BytesClient java = new BytesClient(JAVA_PORT)) {
             List<String> keys = CapturedDataset.fill(java);
             List<Object> before = CapturedDataset.shown(java, keys);
@@ -72,7 +73,7 @@ class SynchronisationWithRealServersTest {
     @Test
     void aReplicaKeepsUpWithTheCommandsOfANewerMaster() throws Exception {
         EmbeddedNode node = startJava();
-        try (RealServer real = startReal(TestServer.REDIS_8_6);
+        try (RealServerClient real = startReal(TestServer.REDIS_8_6);
                 BytesClient java = new BytesClient(JAVA_PORT)) {
             List<String> keys = NewerCommands.write(real, "image");
             java.call("REPLICAOF", "127.0.0.1", Integer.toString(REAL_PORT));
@@ -97,7 +98,7 @@ class SynchronisationWithRealServersTest {
     @Test
     void aReplicaKeepsReleasedEntriesAndCopiesAgainAfterEachChangeOfAnArray() throws Exception {
         EmbeddedNode node = startJava();
-        try (RealServer real = startReal(TestServer.REDIS_8_8);
+        try (RealServerClient real = startReal(TestServer.REDIS_8_8);
                 BytesClient java = new BytesClient(JAVA_PORT)) {
             real.call("XADD", "orders", "1-1", "item", "tea");
             real.call("XGROUP", "CREATE", "orders", "group", "0");

@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.core.LogLevel;
-import org.clusterarium.embeddednode.data.rdb.RealServer;
+import org.clusterarium.embeddednode.data.rdb.RealServerClient;
 import org.clusterarium.embeddednode.driver.Main.ProgramArguments;
 import org.clusterarium.embeddednode.node.ServerKind;
 import org.clusterarium.testservers.Certificates;
@@ -128,7 +128,7 @@ class TlsTest {
         start(cluster + FreePorts.next(1));
         Path files = Files.createDirectory(folder.resolve("real"));
         String[] options = (options(realTlsPort) + " " + cluster + realBusPort).split(" ");
-        try (RealServer real = RealServer.start(realPort, files, options);
+        try (RealServerClient real = RealServerClient.start(realPort, files, options);
                 RespSocket plain = new RespSocket(port)) {
             real.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             plain.call("CLUSTER", "MEET", "127.0.0.1", "" + realTlsPort, "" + realBusPort);

@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,12 +87,13 @@ class AclSameAsRedisTest {
             "get",
             "config nosuch");
 
-    private static RealServer server;
+    private static RedisProcess server;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
-        server = RealServer.start();
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
+        server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
     }
 
     @AfterAll
@@ -131,7 +134,7 @@ class AclSameAsRedisTest {
     void rulesAreToldAndJudgedAsThereAfterRandomChanges() throws IOException {
         NodeRandom random = new NodeRandom(7);
         TestNode node = completeNode();
-        try (RealServer.Connection real = server.connect()) {
+        try (ReferenceConnection real = new ReferenceConnection(server)) {
             for (int i = 0; i < USERS; i++) {
                 List<String> history = new ArrayList<>();
                 compare(node, real, history, "ACL", "DELUSER", "u");
@@ -147,7 +150,7 @@ class AclSameAsRedisTest {
         }
     }
 
-    private static void compare(TestNode node, RealServer.Connection real, List<String> history, String... command) {
+    private static void compare(TestNode node, ReferenceConnection real, List<String> history, String... command) {
         history.add(String.join(" ", command));
         assertThat(comparable(node.reply(command)))
                 .as(() -> String.join("\n", history))
@@ -159,7 +162,7 @@ class AclSameAsRedisTest {
     void commandsNeedTheSamePermissionsForTheirKeysAsThere() throws IOException {
         TestNode node = completeNode();
         List<String> users = List.of("r +@all %R~*", "w +@all %W~*", "n +@all", "one +@all ~1");
-        try (RealServer.Connection real = server.connect()) {
+        try (ReferenceConnection real = new ReferenceConnection(server)) {
             for (String user : users) {
                 compare(node, real, new ArrayList<>(), ("ACL SETUSER " + user).split(" "));
             }
@@ -199,7 +202,7 @@ class AclSameAsRedisTest {
     @Test
     void categoriesHaveTheCommandsTheyHaveThere() throws IOException {
         TestNode node = completeNode();
-        try (RealServer.Connection real = server.connect()) {
+        try (ReferenceConnection real = new ReferenceConnection(server)) {
             String names = real.ask("ACL", "CAT");
             assertThat(node.reply("ACL", "CAT")).isEqualTo(names);
             for (String name : names.replaceAll("[\\[\\]*$ ]", "").split(",")) {

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.assertj.core.api.SoftAssertions;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -96,12 +98,13 @@ class CommandTableSameAsRedisTest {
             "WATCH a b",
             "LCS a b LEN");
 
-    private static RealServer server;
+    private static RedisProcess server;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
-        server = RealServer.start();
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
+        server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
     }
 
     @AfterAll
@@ -121,8 +124,8 @@ class CommandTableSameAsRedisTest {
         return node;
     }
 
-    private static RealServer.Connection connect() throws IOException {
-        RealServer.Connection real = server.connect();
+    private static ReferenceConnection connect() throws IOException {
+        ReferenceConnection real = new ReferenceConnection(server);
         real.ask("HELLO", "3");
         return real;
     }
@@ -154,7 +157,7 @@ class CommandTableSameAsRedisTest {
         SoftAssertions all = new SoftAssertions();
         for (boolean cluster : List.of(false, true)) {
             TestNode node = node(cluster);
-            try (RealServer.Connection real = connect()) {
+            try (ReferenceConnection real = connect()) {
                 for (String name : offered(node)) {
                     String children = "*[*[$" + name + "|";
                     String reply = withoutChildren(node.reply("COMMAND", "INFO", name), children);
@@ -171,7 +174,7 @@ class CommandTableSameAsRedisTest {
         SoftAssertions all = new SoftAssertions();
         for (boolean cluster : List.of(false, true)) {
             TestNode node = node(cluster);
-            try (RealServer.Connection real = connect()) {
+            try (ReferenceConnection real = connect()) {
                 for (String name : offered(node)) {
                     if (!OWN_DOCS.contains(name)) {
                         all.assertThat(documented(node.reply("COMMAND", "DOCS", name)))
@@ -201,7 +204,7 @@ class CommandTableSameAsRedisTest {
         TestNode node = node(true);
         TreeSet<String> offered = offered(node);
         Map<String, String> filters = new TreeMap<>();
-        try (RealServer.Connection real = connect()) {
+        try (ReferenceConnection real = connect()) {
             for (String category : names(real.ask("ACL", "CAT"))) {
                 filters.put(category, "ACLCAT");
             }
@@ -235,7 +238,7 @@ class CommandTableSameAsRedisTest {
             }
         }
         calls.remove(WITHOUT_SOURCES);
-        try (RealServer.Connection real = connect()) {
+        try (ReferenceConnection real = connect()) {
             for (String call : calls) {
                 for (String form : List.of("GETKEYS", "GETKEYSANDFLAGS")) {
                     List<String> words = new ArrayList<>(List.of("COMMAND", form));

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,18 +26,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class EventsSameAsRedisTest {
     private static final int COMMANDS = 1500;
-    private static RealServer server;
+    private static RedisProcess server;
 
     private final TestNode node = new TestNode();
     private final long writer = node.connect();
     private final long listener = node.connect();
-    private RealServer.Connection realWriter;
-    private RealServer.Connection realListener;
+    private ReferenceConnection realWriter;
+    private ReferenceConnection realListener;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
-        server = RealServer.start();
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
+        server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
     }
 
     @AfterAll
@@ -47,8 +50,8 @@ class EventsSameAsRedisTest {
 
     @BeforeEach
     void connect() throws IOException {
-        realWriter = server.connect();
-        realListener = server.connect();
+        realWriter = new ReferenceConnection(server);
+        realListener = new ReferenceConnection(server);
         realWriter.ask("FLUSHALL");
         realWriter.ask(
                 "CONFIG",

@@ -7,6 +7,7 @@ import java.util.List;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,13 +64,13 @@ class FieldExpirySameAsServersTest {
     @ParameterizedTest
     @CsvSource({"REDIS_8, REDIS_8_0", "VALKEY_9, VALKEY_9_1"})
     void repliesAndDataAreThoseOfTheServer(TestServer program, ServerVersion version) throws IOException {
-        try (RealServer server = RealServer.start(program.server())) {
+        try (RedisProcess server = RedisProcess.startWithDefaults(program)) {
             for (int sequence = 0; sequence < SEQUENCES; sequence++) {
                 TestNode node = new TestNode();
                 node.config.set(Directives.ANSWER_AS, version);
                 node.nowMicros = System.currentTimeMillis() * 1000;
                 node.connect();
-                try (RealServer.Connection real = server.connect()) {
+                try (ReferenceConnection real = new ReferenceConnection(server)) {
                     real.ask("FLUSHALL");
                     String protocol = Integer.toString(2 + sequence % 2);
                     assertThat(real.ask("HELLO", protocol)).contains(version.version());

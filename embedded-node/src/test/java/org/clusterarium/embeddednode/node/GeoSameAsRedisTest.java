@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 
 /** Random geo commands give the same replies here and in redis-server 7.0, in the same order. */
@@ -63,11 +65,12 @@ class GeoSameAsRedisTest {
 
     @Test
     void inBothProtocols() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
         TestNode node = new TestNode();
         node.connect();
-        try (RealServer server = RealServer.start();
-                RealServer.Connection real = server.connect()) {
+        try (RedisProcess server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
+                ReferenceConnection real = new ReferenceConnection(server)) {
             for (int i = 0; i < 5000; i++) {
                 if (i == 2500) {
                     real.ask("HELLO", "3");

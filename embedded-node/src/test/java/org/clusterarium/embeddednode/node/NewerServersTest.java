@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,8 +75,8 @@ class NewerServersTest {
     void clusterCommandsOfValkeyAnswerTheSame() throws IOException {
         TestNode node = node(ServerVersion.VALKEY_9_1);
         SoftAssertions all = new SoftAssertions();
-        try (RealServer server = RealServer.start(TestServer.VALKEY_9.server(), "--cluster-enabled", "yes");
-                RealServer.Connection real = server.connect()) {
+        try (RedisProcess server = RedisProcess.startWithDefaults(TestServer.VALKEY_9, "--cluster-enabled", "yes");
+                ReferenceConnection real = new ReferenceConnection(server)) {
             real.ask("CLUSTER", "ADDSLOTSRANGE", "0", "100");
             node.reply("CLUSTER", "ADDSLOTSRANGE", "0", "100");
             for (String call : CALLS) {
@@ -99,8 +100,8 @@ class NewerServersTest {
         TestNode node = node(version);
         node.reply("HELLO", "3");
         SoftAssertions all = new SoftAssertions();
-        try (RealServer server = RealServer.start(program.server());
-                RealServer.Connection real = server.connect()) {
+        try (RedisProcess server = RedisProcess.startWithDefaults(program);
+                ReferenceConnection real = new ReferenceConnection(server)) {
             real.ask("HELLO", "3");
             for (String name : names.split(" ")) {
                 all.assertThat(described(node.reply("COMMAND", "INFO", name)))

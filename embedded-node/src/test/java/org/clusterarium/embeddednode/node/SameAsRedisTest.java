@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.resp.CommandEncoder;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,12 +41,13 @@ class SameAsRedisTest {
             "XREADGROUP GROUP g c STREAMS a b >",
             "CONFIG GET MaxMemory; CONFIG GET MaxMemor?");
 
-    private static RealServer server;
+    private static RedisProcess server;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
-        server = RealServer.start();
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
+        server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
     }
 
     @AfterAll
@@ -89,7 +92,7 @@ class SameAsRedisTest {
             TestNode node = new TestNode();
             node.connect();
             String protocol = sequence % 2 == 0 ? "2" : "3";
-            try (RealServer.Connection real = server.connect()) {
+            try (ReferenceConnection real = new ReferenceConnection(server)) {
                 real.ask("FLUSHALL");
                 real.ask("CONFIG", "SET", "stream-node-max-entries", "100", "stream-node-max-bytes", "4096");
                 real.ask("HELLO", protocol);
@@ -104,7 +107,7 @@ class SameAsRedisTest {
         for (String found : FOUND) {
             TestNode node = new TestNode();
             node.connect();
-            try (RealServer.Connection real = server.connect()) {
+            try (ReferenceConnection real = new ReferenceConnection(server)) {
                 real.ask("FLUSHALL");
                 for (String command : found.split("; ")) {
                     String[] words = command.split(" ");
@@ -114,7 +117,7 @@ class SameAsRedisTest {
         }
     }
 
-    static void compare(List<String> templates, NodeRandom random, TestNode node, RealServer.Connection real) {
+    static void compare(List<String> templates, NodeRandom random, TestNode node, ReferenceConnection real) {
         List<String> history = new ArrayList<>();
         for (int i = 0; i < COMMANDS; i++) {
             String template = templates.get(random.nextInt(templates.size()));
@@ -130,7 +133,7 @@ class SameAsRedisTest {
         }
     }
 
-    private static void compareData(TestNode node, RealServer.Connection real, List<String> recent) {
+    private static void compareData(TestNode node, ReferenceConnection real, List<String> recent) {
         for (String key : RandomWords.KEYS) {
             for (String[] probe : CommandTemplates.probes(real.ask("TYPE", key), key)) {
                 assertThat(comparable(ask(node, probe), probe[0]))

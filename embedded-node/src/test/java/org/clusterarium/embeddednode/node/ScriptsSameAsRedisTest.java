@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.assertj.core.api.SoftAssertions;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 
 /** Scripts and functions give the same replies here and in redis-server 7.0, errors included. */
@@ -103,15 +105,16 @@ class ScriptsSameAsRedisTest {
 
     @Test
     void inBothProtocols() throws IOException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed: nothing to compare with");
+        assumeTrue(
+                ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed: nothing to compare with");
         SoftAssertions all = new SoftAssertions();
         for (String protocol : List.of("2", "3")) {
             TestNode node = new TestNode();
             node.complete = true;
             node.connect();
             node.reply("HELLO", protocol);
-            try (RealServer server = RealServer.start();
-                    RealServer.Connection real = server.connect()) {
+            try (RedisProcess server = RedisProcess.startWithDefaults(TestServer.REDIS_7);
+                    ReferenceConnection real = new ReferenceConnection(server)) {
                 real.ask("HELLO", protocol);
                 for (String[] command : commands()) {
                     // the node looks at its memory every 10 ms

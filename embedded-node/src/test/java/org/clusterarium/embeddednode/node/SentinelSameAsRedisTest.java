@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.config.ConfigException;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 
 /** A Sentinel answers every sub-command, and every wrong use of one, as redis-sentinel 7.0 does. */
@@ -132,10 +134,10 @@ class SentinelSameAsRedisTest {
 
     @Test
     void repliesAreTheSame() throws IOException, ConfigException {
-        assumeTrue(RealServer.isInstalled(), "redis-server 7.0 is not installed");
+        assumeTrue(ReferenceConnection.isRedis70Installed(), "redis-server 7.0 is not installed");
         TestSentinel ours = new TestSentinel("port 26379\n" + CONFIGURATION);
-        try (RealServer server = RealServer.startSentinel(CONFIGURATION);
-                RealServer.Connection real = server.connect()) {
+        try (RedisProcess server = RedisProcess.startSentinel(TestServer.REDIS_7, CONFIGURATION);
+                ReferenceConnection real = new ReferenceConnection(server)) {
             for (String line : COMMANDS.lines().toList()) {
                 String[] words = Arrays.stream(line.split(" "))
                         .map(word -> word.replace("''", ""))

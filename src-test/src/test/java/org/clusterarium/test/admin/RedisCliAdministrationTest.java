@@ -1,8 +1,8 @@
 package org.clusterarium.test.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
-import static org.clusterarium.test.server.ServerProcess.Kind.REDIS_SERVER;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.REDIS_SERVER;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,7 +32,7 @@ class RedisCliAdministrationTest {
     private static final int KEYS = 6;
 
     private Path folder;
-    private ServerCluster cluster;
+    private CliCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
@@ -40,10 +40,10 @@ class RedisCliAdministrationTest {
         Tools.need("redis-cli");
         Tools.nodeJar();
         this.folder = folder;
-        cluster = new ServerCluster(folder, "", "appendonly yes\n");
+        cluster = new CliCluster(folder, "", "appendonly yes\n");
         cluster.start(JAVA_NODE, JAVA_NODE, JAVA_NODE);
         cluster.create(0);
-        ServerProcess replica = cluster.startAnother(JAVA_NODE);
+        CliNode replica = cluster.startAnother(JAVA_NODE);
         cluster.administrate(
                 "add-node",
                 replica.address(),
@@ -69,8 +69,8 @@ class RedisCliAdministrationTest {
     private final class TaggedSlot {
         private final String tag;
         private final int slot;
-        private final ServerProcess owner;
-        private final ServerProcess other;
+        private final CliNode owner;
+        private final CliNode other;
 
         TaggedSlot(String tag) {
             this.tag = tag;
@@ -111,7 +111,7 @@ class RedisCliAdministrationTest {
         }
 
         /** Whether the node calls its slot open. */
-        boolean isOpenAt(ServerProcess node) {
+        boolean isOpenAt(CliNode node) {
             return node.cli("CLUSTER", "NODES").contains("[" + slot + "-");
         }
     }
@@ -182,11 +182,11 @@ class RedisCliAdministrationTest {
         slot.importing();
         slot.migrating();
         slot.moveHalfOfTheKeys();
-        for (ServerProcess node : List.of(slot.owner, slot.other)) {
+        for (CliNode node : List.of(slot.owner, slot.other)) {
             node.kill();
             node.restart();
         }
-        for (ServerProcess node : List.of(slot.owner, slot.other)) {
+        for (CliNode node : List.of(slot.owner, slot.other)) {
             Await.until("still open at " + node.address(), 20, () -> slot.isOpenAt(node), node::log);
             Await.until("cluster ok at " + node.address(), 20, node::clusterIsOk, node::log);
         }
@@ -200,7 +200,7 @@ class RedisCliAdministrationTest {
     @Test
     void importTakesTheKeysOfARealServer() throws IOException {
         int port = FreePorts.next(1);
-        try (ServerProcess real = ServerProcess.standalone(REDIS_SERVER, port, folder)) {
+        try (CliNode real = CliNode.standalone(REDIS_SERVER, port, folder)) {
             real.pipe("SET imported:1 a\nRPUSH imported:2 x y z\nHSET imported:3 f v\nSADD imported:4 1 2\n"
                     + "ZADD imported:5 1.5 m\nXADD imported:6 1-1 f v\nPEXPIRE imported:1 1000000\n");
             assertThat(cluster.redisCli("import", contact(), "--cluster-from", real.address(), "--cluster-copy"))
@@ -213,7 +213,7 @@ class RedisCliAdministrationTest {
                     .doesNotContain("ERR");
             assertThat(real.cli("DBSIZE")).isEqualTo("0");
         }
-        ServerProcess node = cluster.node(1);
+        CliNode node = cluster.node(1);
         assertThat(node.cli("-c", "GET", "imported:1")).isEqualTo("b");
         assertThat(node.cli("-c", "LRANGE", "imported:2", "0", "-1")).isEqualTo("x\ny\nz");
         assertThat(node.cli("-c", "ZSCORE", "imported:5", "m")).isEqualTo("1.5");
@@ -239,7 +239,7 @@ class RedisCliAdministrationTest {
                     files.filter(file -> file.toString().endsWith(".rdb")).toList();
             assertThat(images).hasSize(3);
             for (Path image : images) {
-                assertThat(ServerProcess.run(List.of("redis-check-rdb", image.toString()), ""))
+                assertThat(CliNode.run(List.of("redis-check-rdb", image.toString()), ""))
                         .contains("RDB looks OK!");
             }
         }
@@ -247,7 +247,7 @@ class RedisCliAdministrationTest {
 
     @Test
     void aReplicaThatWasDownLearnsWhichSlotsItsMasterGaveAway() throws IOException {
-        ServerProcess replica = cluster.node(3);
+        CliNode replica = cluster.node(3);
         String keys = String.join(
                 "",
                 IntStream.range(0, 200).mapToObj(i -> "SET moved:" + i + " v\n").toList());

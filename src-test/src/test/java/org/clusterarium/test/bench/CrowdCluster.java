@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 
 /**
@@ -28,7 +28,7 @@ final class CrowdCluster implements AutoCloseable {
 
     private static final int TIMEOUT_SECONDS = 120;
 
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<CliNode> servers = new ArrayList<>();
 
     /** @param masters so many masters, and as many replicas */
     CrowdCluster(int masters, Path folder) throws IOException {
@@ -38,14 +38,13 @@ final class CrowdCluster implements AutoCloseable {
                 int port = first + number;
                 Path own = Files.createDirectories(folder.resolve("redis_server-" + port));
                 Files.writeString(own.resolve("nodes.conf"), nodesFile(masters, first, number));
-                ServerProcess server =
-                        ServerProcess.launch(ServerProcess.Kind.REDIS_SERVER, port, folder, DIRECTIVES, "");
+                CliNode server = CliNode.launch(CliNode.Kind.REDIS_SERVER, port, folder, DIRECTIVES, "");
                 servers.add(server);
                 // they go on together: whoever runs before the others listen tries again and again to reach them
                 server.suspend();
             }
-            ServerProcess.proceed(servers);
-            ServerProcess last = servers.getLast();
+            CliNode.proceed(servers);
+            CliNode last = servers.getLast();
             last.awaitAnswer();
             Await.until("the crowd is one cluster", TIMEOUT_SECONDS, last::clusterIsOk);
             Await.until(
@@ -83,7 +82,7 @@ final class CrowdCluster implements AutoCloseable {
         return HexFormat.of().toHexDigits(0x5eed_0000L + number).repeat(3).substring(0, 40);
     }
 
-    ServerProcess server(int number) {
+    CliNode server(int number) {
         return servers.get(number);
     }
 
@@ -101,6 +100,6 @@ final class CrowdCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(CliNode::close);
     }
 }

@@ -11,10 +11,11 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.StateProbe;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,12 +44,11 @@ class FailoverBenchmark {
     }
 
     private double[] redisServers() throws IOException {
-        List<ServerProcess> servers = new ArrayList<>();
+        List<CliNode> servers = new ArrayList<>();
         try {
             List<String> create = new ArrayList<>(List.of("--cluster", "create"));
             for (int i = 0; i < 6; i++) {
-                servers.add(
-                        ServerProcess.start(ServerProcess.Kind.REDIS_SERVER, 21840 + i, NODE_TIMEOUT_MILLIS, folder));
+                servers.add(CliNode.start(CliNode.Kind.REDIS_SERVER, FreePorts.next(1), NODE_TIMEOUT_MILLIS, folder));
                 create.add(servers.get(i).address());
             }
             create.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
@@ -59,16 +59,16 @@ class FailoverBenchmark {
             }
             return millis;
         } finally {
-            servers.forEach(ServerProcess::close);
+            servers.forEach(CliNode::close);
         }
     }
 
-    private static double redisRound(List<ServerProcess> servers) throws IOException {
+    private static double redisRound(List<CliNode> servers) throws IOException {
         List<InetSocketAddress> all = servers.stream()
                 .map(server -> new InetSocketAddress("127.0.0.1", server.port()))
                 .toList();
         awaitWhole(all);
-        ServerProcess victim = servers.stream()
+        CliNode victim = servers.stream()
                 .filter(server -> server.field("role", "INFO", "replication").equals("master"))
                 .findFirst()
                 .orElseThrow();
@@ -82,7 +82,7 @@ class FailoverBenchmark {
     }
 
     private static double[] lab() throws LabStartException {
-        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 21850, NODE_TIMEOUT_MILLIS))) {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, FreePorts.next(2), NODE_TIMEOUT_MILLIS))) {
             double[] millis = new double[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
                 millis[round] = labRound(lab);

@@ -16,7 +16,7 @@ import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.test.bench.MeasuredFailovers.Failover;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +33,7 @@ class ForecastBenchmark {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_SERVER", "VALKEY_9"})
-    void simulatedBesideMeasured(ServerProcess.Kind kind) throws IOException {
+    void simulatedBesideMeasured(CliNode.Kind kind) throws IOException {
         Map<Integer, CompletableFuture<List<Failover>>> measured = new LinkedHashMap<>();
         // they wait most of the time
         for (int timeout : TIMEOUTS_MILLIS) {
@@ -70,7 +70,7 @@ class ForecastBenchmark {
         report.put(what + ", simulated / measured 95 %", (double) simulated.most() / measured.most());
     }
 
-    private List<Failover> measure(ServerProcess.Kind kind, int timeoutMillis) {
+    private List<Failover> measure(CliNode.Kind kind, int timeoutMillis) {
         List<Failover> failovers = new ArrayList<>();
         try (MeasuredFailovers cluster =
                 new MeasuredFailovers(kind, NODES, timeoutMillis, folder.resolve("timeout-" + timeoutMillis))) {
@@ -84,8 +84,8 @@ class ForecastBenchmark {
     }
 
     /** The death of a master of a cluster of such servers, with a replica for each master. */
-    static Forecast forecast(ServerProcess.Kind kind, int nodes, int timeoutMillis, int runs) {
-        String label = kind == ServerProcess.Kind.VALKEY_9 ? "valkey-9.1" : "redis-7.0";
+    static Forecast forecast(CliNode.Kind kind, int nodes, int timeoutMillis, int runs) {
+        String label = kind == CliNode.Kind.VALKEY_9 ? "valkey-9.1" : "redis-7.0";
         LabOptions shape = new LabOptions(3, nodes / 2, 1, 7_000, timeoutMillis, label);
         InjectedFault blow = new InjectedFault(List.of("127.0.0.12:7000"), List.of());
         try (Forecaster forecaster = new Forecaster(Scenario.of(shape, 1), blow, runs, news -> {})) {

@@ -11,8 +11,9 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
-import org.clusterarium.test.server.Await;
 import org.clusterarium.test.window.LabWindow;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 
 /** What a frame of the real window costs while a lab of six nodes lives through a failover, and how long its thread is ever busy. */
@@ -21,7 +22,7 @@ class FrameBenchmark {
 
     @Test
     void framesThroughAFailover() throws IOException, LabStartException {
-        try (LabWindow lab = LabWindow.open(new LabOptions(3, 3, 1, 21860, 1000))) {
+        try (LabWindow lab = LabWindow.open(new LabOptions(3, 3, 1, FreePorts.next(2), 1000))) {
             Await.until("six nodes", 20, () -> lab.shown().topology().nodes().size() == 6);
             long[] warmUp = frames(lab, 300);
             Heartbeat heartbeat = new Heartbeat();

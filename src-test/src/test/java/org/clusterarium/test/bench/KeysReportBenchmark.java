@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +64,7 @@ class KeysReportBenchmark {
     private static void measure(double[][] figures, int round, String... command) {
         List<String> timed = new ArrayList<>(List.of("time", "-f", "measured %e %U %S %M"));
         timed.addAll(List.of(command));
-        String output = ServerProcess.run(timed, "");
+        String output = CliNode.run(timed, "");
         assertThat(output).contains("measured ").containsAnyOf("RDB looks OK", "take about");
         String[] words =
                 output.substring(output.lastIndexOf("measured ")).strip().split(" ");

@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.test.Repository;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.StateProbe;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,11 +42,11 @@ class LabStartBenchmark {
     }
 
     private static double redisServers(Path folder) throws IOException {
-        List<ServerProcess> servers = new ArrayList<>();
+        List<CliNode> servers = new ArrayList<>();
         try {
             long start = System.nanoTime();
             for (int i = 0; i < NODES; i++) {
-                servers.add(ServerProcess.start(ServerProcess.Kind.REDIS_SERVER, 21820 + i, 5000, folder));
+                servers.add(CliNode.start(CliNode.Kind.REDIS_SERVER, FreePorts.next(1), 5000, folder));
             }
             List<String> create = new ArrayList<>(List.of("--cluster", "create"));
             servers.forEach(server -> create.add(server.address()));
@@ -57,18 +58,19 @@ class LabStartBenchmark {
             StateProbe.millisUntil(30, () -> StateProbe.allOk(addresses, NODES));
             return (System.nanoTime() - start) / 1e6;
         } finally {
-            servers.forEach(ServerProcess::close);
+            servers.forEach(CliNode::close);
         }
     }
 
     private static double lab() throws IOException, InterruptedException {
         Path program = Repository.root().resolve("app/target/dist/bin/clusterarium");
+        int port = FreePorts.next(2);
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (String host : List.of("127.0.0.11", "127.0.0.12", "127.0.0.13")) {
-            addresses.add(new InetSocketAddress(host, 21830));
-            addresses.add(new InetSocketAddress(host, 21831));
+            addresses.add(new InetSocketAddress(host, port));
+            addresses.add(new InetSocketAddress(host, port + 1));
         }
-        Process process = new ProcessBuilder(program.toString(), "lab", "run", "--base-port", "21830")
+        Process process = new ProcessBuilder(program.toString(), "lab", "run", "--base-port", "" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

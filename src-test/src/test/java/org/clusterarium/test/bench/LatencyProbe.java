@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.ClusterClient;
+import org.clusterarium.testservers.Await;
 
 /** One client that reads keys at random, one after the other, and follows redirects: what an application feels. */
 final class LatencyProbe implements AutoCloseable {

@@ -11,8 +11,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,13 +55,13 @@ class LogReadingBenchmark {
 
     private static double seconds(String expected, String... command) {
         long start = System.nanoTime();
-        assertThat(ServerProcess.run(List.of(command), "")).contains(expected);
+        assertThat(CliNode.run(List.of(command), "")).contains(expected);
         return (System.nanoTime() - start) / 1e9;
     }
 
     private void failOver(Path logs) throws IOException {
         try (CrowdCluster cluster = new CrowdCluster(MASTERS, folder)) {
-            ServerProcess successor = cluster.server(MASTERS + 1);
+            CliNode successor = cluster.server(MASTERS + 1);
             Await.until("the replica is in sync", 60, () -> successor.log().contains("Finished with success"));
             List<String> starts = new ArrayList<>();
             for (int i = 0; i < cluster.size(); i++) {

@@ -11,9 +11,9 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 
 /** Kills masters of a cluster of real servers, one after the other, and measures when it is agreed that they failed, and when their slots take writes again. */
@@ -21,7 +21,7 @@ final class MeasuredFailovers implements AutoCloseable {
     private static final long POLL_NANOS = 2_000_000;
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
 
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<CliNode> servers = new ArrayList<>();
     private final Random random = new Random(1);
 
     /**
@@ -32,17 +32,17 @@ final class MeasuredFailovers implements AutoCloseable {
      */
     record Failover(long agreedMicros, long outageMicros) {}
 
-    MeasuredFailovers(ServerProcess.Kind kind, int nodes, int timeoutMillis, Path folder) throws IOException {
+    MeasuredFailovers(CliNode.Kind kind, int nodes, int timeoutMillis, Path folder) throws IOException {
         int port = FreePorts.next(nodes);
         for (int i = 0; i < nodes; i++) {
-            servers.add(ServerProcess.launch(kind, port + i, folder, """
+            servers.add(CliNode.launch(kind, port + i, folder, """
                     cluster-enabled yes
                     cluster-node-timeout %d
                     repl-diskless-sync-delay 0
                     save ""
                     """.formatted(timeoutMillis), ""));
         }
-        servers.forEach(ServerProcess::awaitAnswer);
+        servers.forEach(CliNode::awaitAnswer);
         List<String> create = new ArrayList<>(List.of("--cluster", "create"));
         servers.forEach(server -> create.add(server.address()));
         create.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
@@ -53,15 +53,15 @@ final class MeasuredFailovers implements AutoCloseable {
         Await.until("the cluster is whole", 90, this::isWhole);
         // the servers' timers may be anywhere when it happens
         LockSupport.parkNanos(random.nextLong(LONGEST_WAIT_NANOS));
-        List<ServerProcess> masters =
+        List<CliNode> masters =
                 servers.stream().filter(MeasuredFailovers::isMaster).toList();
-        ServerProcess victim = masters.get(random.nextInt(masters.size()));
+        CliNode victim = masters.get(random.nextInt(masters.size()));
         String id = victim.id();
-        ServerProcess successor = servers.stream()
+        CliNode successor = servers.stream()
                 .filter(server -> follows(server, victim))
                 .findFirst()
                 .orElseThrow();
-        ServerProcess witness = masters.stream()
+        CliNode witness = masters.stream()
                 .filter(master -> !master.equals(victim))
                 .findFirst()
                 .orElseThrow();
@@ -93,11 +93,11 @@ final class MeasuredFailovers implements AutoCloseable {
                                 .allMatch(ClusterNode::isUsable));
     }
 
-    private static boolean isMaster(ServerProcess server) {
+    private static boolean isMaster(CliNode server) {
         return server.ask("INFO", "replication").contains("role:master");
     }
 
-    private static boolean follows(ServerProcess replica, ServerProcess master) {
+    private static boolean follows(CliNode replica, CliNode master) {
         return replica.ask("INFO", "replication").contains("master_port:" + master.port() + "\r");
     }
 
@@ -106,7 +106,7 @@ final class MeasuredFailovers implements AutoCloseable {
                 .anyMatch(node -> node.id().value().equals(id) && node.has(NodeFlag.FAIL));
     }
 
-    private static String keyOf(ServerProcess master, String id) {
+    private static String keyOf(CliNode master, String id) {
         ClusterNode node = ClusterNodesParser.parse(master.ask("CLUSTER", "NODES")).nodes().stream()
                 .filter(one -> one.id().value().equals(id))
                 .findFirst()
@@ -121,6 +121,6 @@ final class MeasuredFailovers implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(CliNode::close);
     }
 }

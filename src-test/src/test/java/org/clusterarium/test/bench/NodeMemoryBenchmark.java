@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeStartException;
 import org.clusterarium.embeddednode.driver.NodeTap;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -42,8 +42,8 @@ class NodeMemoryBenchmark {
     void idleNodesAndAMillionKeys() throws IOException, NodeStartException {
         Tools.need("redis-server");
         report.put("heap of an idle cluster node, bytes", heapOfAnIdleNode());
-        compare("100-byte values", "key:%07d", FILL, 21815);
-        compare("100-byte keys", FILL.substring(7) + "%07d", "xxx", 21816);
+        compare("100-byte values", "key:%07d", FILL, FreePorts.next(1));
+        compare("100-byte keys", FILL.substring(7) + "%07d", "xxx", FreePorts.next(1));
         report.write();
     }
 
@@ -75,7 +75,7 @@ class NodeMemoryBenchmark {
 
     private void compare(String what, String key, String value, int port) throws IOException, NodeStartException {
         long ours = oursGrows(key, value);
-        try (ServerProcess redis = ServerProcess.standalone(ServerProcess.Kind.REDIS_SERVER, port, folder)) {
+        try (CliNode redis = CliNode.standalone(CliNode.Kind.REDIS_SERVER, port, folder)) {
             long used = memory(redis, "used_memory");
             long resident = memory(redis, "used_memory_rss");
             fill(port, key, value);
@@ -101,7 +101,7 @@ class NodeMemoryBenchmark {
         }
     }
 
-    private static long memory(ServerProcess redis, String field) {
+    private static long memory(CliNode redis, String field) {
         return Long.parseLong(redis.field(field, "INFO", "memory"));
     }
 

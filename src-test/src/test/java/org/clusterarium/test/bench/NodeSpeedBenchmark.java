@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,8 +32,8 @@ class NodeSpeedBenchmark {
     @Test
     void commandsBesideRedisServer() throws IOException {
         Tools.need("redis-benchmark");
-        try (ServerProcess redis = ServerProcess.standalone(ServerProcess.Kind.REDIS_SERVER, 21810, folder);
-                ServerProcess java = ServerProcess.standalone(ServerProcess.Kind.JAVA_NODE, 21811, folder)) {
+        try (CliNode redis = CliNode.standalone(CliNode.Kind.REDIS_SERVER, FreePorts.next(1), folder);
+                CliNode java = CliNode.standalone(CliNode.Kind.JAVA_NODE, FreePorts.next(1), folder)) {
             report.put("clients", RedisBenchmark.CLIENTS);
             report.put("keys", RedisBenchmark.KEYS);
             warmUp(redis);
@@ -55,8 +56,8 @@ class NodeSpeedBenchmark {
     void scriptsBesideRedisServer() throws IOException {
         Tools.need("redis-benchmark");
         BenchReport scripts = new BenchReport("script-speed");
-        try (ServerProcess redis = ServerProcess.standalone(ServerProcess.Kind.REDIS_SERVER, 21810, folder);
-                ServerProcess java = ServerProcess.standalone(ServerProcess.Kind.JAVA_NODE, 21811, folder)) {
+        try (CliNode redis = CliNode.standalone(CliNode.Kind.REDIS_SERVER, FreePorts.next(1), folder);
+                CliNode java = CliNode.standalone(CliNode.Kind.JAVA_NODE, FreePorts.next(1), folder)) {
             for (int pipeline : new int[] {16, 1}) {
                 measure(redis, RedisBenchmark.SCRIPT, pipeline);
                 measure(java, RedisBenchmark.SCRIPT, pipeline);
@@ -66,7 +67,7 @@ class NodeSpeedBenchmark {
         scripts.write();
     }
 
-    private static void warmUp(ServerProcess server) {
+    private static void warmUp(CliNode server) {
         for (int round = 0; round < WARM_UPS; round++) {
             for (String test : RedisBenchmark.TESTS) {
                 RedisBenchmark.run(server, test, 16, requests(test, 16) / 2);
@@ -81,7 +82,7 @@ class NodeSpeedBenchmark {
         return test.equals("mset") || test.equals(RedisBenchmark.SCRIPT) ? requests / 5 : requests;
     }
 
-    private void compare(BenchReport into, String test, int pipeline, ServerProcess redis, ServerProcess java) {
+    private void compare(BenchReport into, String test, int pipeline, CliNode redis, CliNode java) {
         List<RedisBenchmark.Result> theirs = new ArrayList<>();
         List<RedisBenchmark.Result> ours = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -94,7 +95,7 @@ class NodeSpeedBenchmark {
     }
 
     /** The list of LPUSH begins anew each time: otherwise it would grow to many millions. */
-    private static RedisBenchmark.Result measure(ServerProcess server, String test, int pipeline) {
+    private static RedisBenchmark.Result measure(CliNode server, String test, int pipeline) {
         server.cli("DEL", "mylist");
         return RedisBenchmark.run(server, test, pipeline, requests(test, pipeline));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 
 /** One run of redis-benchmark with 50 clients and random keys out of 100,000. */
 final class RedisBenchmark {
@@ -25,7 +25,7 @@ final class RedisBenchmark {
 
     private RedisBenchmark() {}
 
-    static Result run(ServerProcess server, String test, int pipeline, int requests) {
+    static Result run(CliNode server, String test, int pipeline, int requests) {
         List<String> command = new ArrayList<>(List.of(
                 "redis-benchmark",
                 "-p",
@@ -43,7 +43,7 @@ final class RedisBenchmark {
                 test.equals(SCRIPT)
                         ? List.of("EVALSHA", server.cli("SCRIPT", "LOAD", TEN_COMMANDS), "1", "k:__rand_int__", "v")
                         : List.of("-t", test));
-        String output = ServerProcess.run(command, "");
+        String output = CliNode.run(command, "");
         List<String> lines =
                 output.lines().filter(line -> line.matches("\"[A-Z].*\"\\d.*")).toList();
         assertThat(lines).as(output).hasSize(1);

@@ -14,9 +14,9 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 
 /** Six redis-servers, three of them masters with small keys, without persistence. */
@@ -27,7 +27,7 @@ final class ReshardCluster implements AutoCloseable {
     private static final String VALUE = "x".repeat(100);
     private static final int TIMEOUT_SECONDS = 60;
 
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<CliNode> servers = new ArrayList<>();
     private final List<DelayProxy> proxies = new ArrayList<>();
     private final int keys;
 
@@ -38,11 +38,11 @@ final class ReshardCluster implements AutoCloseable {
      * @param delayMillis that every byte to and from a node takes, each way; 0 for no proxy
      */
     ReshardCluster(Path folder, int spare, int keys, int delayMillis) throws IOException {
-        this(ServerProcess.Kind.REDIS_SERVER, folder, spare, keys, delayMillis);
+        this(CliNode.Kind.REDIS_SERVER, folder, spare, keys, delayMillis);
     }
 
     /** The same of other servers. */
-    ReshardCluster(ServerProcess.Kind kind, Path folder, int spare, int keys, int delayMillis) throws IOException {
+    ReshardCluster(CliNode.Kind kind, Path folder, int spare, int keys, int delayMillis) throws IOException {
         this.keys = keys;
         int port = FreePorts.next(2 * NODES);
         for (int i = 0; i < NODES; i++) {
@@ -51,12 +51,12 @@ final class ReshardCluster implements AutoCloseable {
                     "cluster-enabled yes\ncluster-node-timeout 15000\nsave \"\"\nrepl-diskless-sync-delay 0\n"
                             // a master that has given all its slots away stays one
                             + "cluster-allow-replica-migration no\n";
-            servers.add(ServerProcess.launch(kind, port + i, folder, directives + announced, ""));
+            servers.add(CliNode.launch(kind, port + i, folder, directives + announced, ""));
             if (delayMillis > 0) {
                 proxies.add(new DelayProxy(port + NODES + i, port + i, delayMillis));
             }
         }
-        servers.forEach(ServerProcess::awaitAnswer);
+        servers.forEach(CliNode::awaitAnswer);
         create(spare);
         fill();
     }
@@ -66,7 +66,7 @@ final class ReshardCluster implements AutoCloseable {
         servers.subList(0, MASTERS).forEach(server -> create.add(server.address()));
         create.add("--cluster-yes");
         assertThat(servers.get(0).cli(create.toArray(String[]::new))).contains("All 16384 slots covered");
-        for (ServerProcess server : servers.subList(MASTERS, NODES)) {
+        for (CliNode server : servers.subList(MASTERS, NODES)) {
             server.cli(
                     "CLUSTER",
                     "MEET",
@@ -137,10 +137,10 @@ final class ReshardCluster implements AutoCloseable {
     }
 
     List<Integer> ports() {
-        return servers.stream().map(ServerProcess::port).toList();
+        return servers.stream().map(CliNode::port).toList();
     }
 
-    ServerProcess server(int index) {
+    CliNode server(int index) {
         return servers.get(index);
     }
 
@@ -163,7 +163,7 @@ final class ReshardCluster implements AutoCloseable {
     void assertWhole() {
         awaitWhole();
         long held = 0;
-        for (ServerProcess server : servers) {
+        for (CliNode server : servers) {
             assertThat(server.cli("CLUSTER", "NODES")).doesNotContain("->-", "-<-");
             boolean isMaster = server.field("role", "INFO", "replication").equals("master");
             held += isMaster ? Long.parseLong(server.cli("DBSIZE")) : 0;
@@ -191,7 +191,7 @@ final class ReshardCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(CliNode::close);
         proxies.forEach(DelayProxy::close);
     }
 }

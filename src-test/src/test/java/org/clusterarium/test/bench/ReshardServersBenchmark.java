@@ -3,7 +3,7 @@ package org.clusterarium.test.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliNode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +22,7 @@ class ReshardServersBenchmark {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_SERVER", "REDIS_8", "REDIS_8_6", "VALKEY_9"})
-    void moving1000Slots(ServerProcess.Kind kind) throws IOException {
+    void moving1000Slots(CliNode.Kind kind) throws IOException {
         double[][] seconds = new double[4][ROUNDS];
         try (ReshardCluster cluster = new ReshardCluster(kind, folder, 0, KEYS, 0);
                 Movers movers = new Movers(cluster, folder)) {

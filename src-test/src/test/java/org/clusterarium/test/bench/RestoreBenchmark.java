@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,11 +69,11 @@ class RestoreBenchmark {
 
     @ParameterizedTest
     @CsvSource({"REDIS_SERVER,STRINGS", "REDIS_SERVER,MIXED", "REDIS_8,STRINGS", "REDIS_8,MIXED", "VALKEY_9,STRINGS"})
-    void restoringAgainstRedisCliPipe(ServerProcess.Kind kind, Content content) throws IOException {
+    void restoringAgainstRedisCliPipe(CliNode.Kind kind, Content content) throws IOException {
         double[][] pipe = new double[3][ROUNDS];
         double[][] ours = new double[3][ROUNDS];
         Path backup = folder.resolve("backup");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "save \"\"\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\n")) {
             cluster.start(kind, kind, kind);
             cluster.create(0);
             List<Path> commands = commands(content);
@@ -147,10 +147,10 @@ class RestoreBenchmark {
         return files;
     }
 
-    private static List<String> pipes(ServerCluster cluster, List<Path> commands) {
+    private static List<String> pipes(CliCluster cluster, List<Path> commands) {
         List<String> pipes = new ArrayList<>();
         for (int i = 0; i < MASTERS; i++) {
-            ServerProcess node = cluster.node(i);
+            CliNode node = cluster.node(i);
             pipes.add(node.kind().cli() + " -p " + node.port() + " --pipe < " + commands.get(i));
         }
         return pipes;
@@ -161,7 +161,7 @@ class RestoreBenchmark {
         return environment + " " + Movers.program() + " cluster " + command;
     }
 
-    private static Cost measured(ServerCluster cluster, List<String> commands) throws IOException {
+    private static Cost measured(CliCluster cluster, List<String> commands) throws IOException {
         double before = servers(cluster);
         long began = System.nanoTime();
         double client = run(commands);
@@ -169,7 +169,7 @@ class RestoreBenchmark {
         return new Cost(wall, client, servers(cluster) - before);
     }
 
-    private static double servers(ServerCluster cluster) {
+    private static double servers(CliCluster cluster) {
         return cluster.nodes().stream()
                 .mapToDouble(node -> Double.parseDouble(node.field("used_cpu_user", "INFO", "cpu"))
                         + Double.parseDouble(node.field("used_cpu_sys", "INFO", "cpu")))
@@ -204,7 +204,7 @@ class RestoreBenchmark {
         return seconds;
     }
 
-    private static void assertHasAll(ServerCluster cluster) {
+    private static void assertHasAll(CliCluster cluster) {
         assertThat(cluster.nodes().stream()
                         .mapToInt(node -> Integer.parseInt(node.cli("DBSIZE")))
                         .sum())

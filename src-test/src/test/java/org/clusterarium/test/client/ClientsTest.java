@@ -1,7 +1,7 @@
 package org.clusterarium.test.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
@@ -24,8 +24,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterAll;
@@ -48,16 +48,16 @@ import redis.clients.jedis.JedisShardedPubSub;
 class ClientsTest {
     private static final int KEYS = 400;
 
-    private ServerCluster cluster;
-    private ServerProcess single;
+    private CliCluster cluster;
+    private CliNode single;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         Tools.need("redis-cli");
         Tools.nodeJar();
-        cluster = new ServerCluster(folder, "", "save \"\"\n");
+        cluster = new CliCluster(folder, "", "save \"\"\n");
         cluster.start(JAVA_NODE, JAVA_NODE, JAVA_NODE);
-        single = ServerProcess.standalone(JAVA_NODE, FreePorts.next(1), folder);
+        single = CliNode.standalone(JAVA_NODE, FreePorts.next(1), folder);
         cluster.create(0);
     }
 

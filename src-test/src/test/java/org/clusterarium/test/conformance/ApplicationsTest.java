@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.test.Repository;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class ApplicationsTest {
         Tools.need(tool);
         Path script = Repository.root().resolve("src-test/applications/run");
         for (Kind kind : List.of(Kind.REDIS_SERVER, Kind.JAVA_NODE)) {
-            try (ServerProcess server = ServerProcess.launch(kind, FreePorts.next(1), folder, "save \"\"\n", "")) {
+            try (CliNode server = CliNode.launch(kind, FreePorts.next(1), folder, "save \"\"\n", "")) {
                 server.awaitAnswer();
                 String work = folder.resolve(kind.name()).toString();
                 ScriptRun run = ScriptRun.of(

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.test.server.Await;
 import org.clusterarium.test.server.JavaNode;
 import org.clusterarium.test.server.RespClient;
+import org.clusterarium.testservers.Await;
 
 /** A Java node in a process of its own that promises to have every acknowledged write on disk, and is killed again and again. */
 final class DoomedNode implements AutoCloseable {

@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -135,11 +135,11 @@ class KillCyclesTest {
     /** redis' own tools find nothing wrong. */
     private static void checkFiles(Path folder) {
         Path manifest = folder.resolve("appendonlydir/appendonly.aof.manifest");
-        assertThat(ServerProcess.run(List.of("redis-check-aof", manifest.toString()), ""))
+        assertThat(CliNode.run(List.of("redis-check-aof", manifest.toString()), ""))
                 .contains("All AOF files and manifest are valid");
         Path image = folder.resolve("dump.rdb");
         if (image.toFile().exists()) {
-            assertThat(ServerProcess.run(List.of("redis-check-rdb", image.toString()), ""))
+            assertThat(CliNode.run(List.of("redis-check-rdb", image.toString()), ""))
                     .contains("RDB looks OK");
         }
     }

@@ -1,19 +1,19 @@
 package org.clusterarium.test.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
-import static org.clusterarium.test.server.ServerProcess.Kind.REDIS_SERVER;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.REDIS_SERVER;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,7 @@ class InterchangeTest {
     @TempDir
     Path folder;
 
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<CliNode> servers = new ArrayList<>();
 
     @BeforeEach
     void needRedis() {
@@ -46,12 +46,12 @@ class InterchangeTest {
 
     @AfterEach
     void endAll() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(CliNode::close);
     }
 
-    private ServerProcess start(Kind kind, String directives) throws IOException {
+    private CliNode start(Kind kind, String directives) throws IOException {
         boolean secret = directives.contains(PASSWORD);
-        ServerProcess server = ServerProcess.launch(
+        CliNode server = CliNode.launch(
                 kind,
                 FreePorts.next(1),
                 folder,
@@ -66,13 +66,13 @@ class InterchangeTest {
         return kind == JAVA_NODE ? REDIS_SERVER : JAVA_NODE;
     }
 
-    private static List<String> fill(ServerProcess server) throws IOException {
+    private static List<String> fill(CliNode server) throws IOException {
         try (RespClient client = new RespClient(server.port(), server.password())) {
             return StandingKeys.write(ValueType.ALL, (key, command) -> client.call(command));
         }
     }
 
-    private static List<String> contents(ServerProcess server, List<String> keys) {
+    private static List<String> contents(CliNode server, List<String> keys) {
         try (RespClient client = new RespClient(server.port(), server.password())) {
             List<String> contents = new ArrayList<>();
             for (String key : keys) {
@@ -85,13 +85,13 @@ class InterchangeTest {
         }
     }
 
-    private static void follow(ServerProcess replica, ServerProcess master) {
+    private static void follow(CliNode replica, CliNode master) {
         assertThat(replica.cli("REPLICAOF", "127.0.0.1", Integer.toString(master.port())))
                 .isEqualTo("OK");
         awaitLink(replica);
     }
 
-    private static void awaitLink(ServerProcess replica) {
+    private static void awaitLink(CliNode replica) {
         Await.until(
                 replica.kind() + " follows its master",
                 TIMEOUT_SECONDS,
@@ -99,23 +99,23 @@ class InterchangeTest {
                 replica::log);
     }
 
-    private static void awaitValue(ServerProcess server, String key, String value) {
+    private static void awaitValue(CliNode server, String key, String value) {
         Await.until(
                 server.kind() + " has " + key,
                 TIMEOUT_SECONDS,
                 () -> server.cli("GET", key).equals(value));
     }
 
-    private static int counted(ServerProcess server, String field) {
+    private static int counted(CliNode server, String field) {
         return Integer.parseInt(server.field(field, "INFO", "stats"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void aJavaReplicaReadsWhatARealMasterSendsFromMemoryOrFromDisk(String diskless) throws IOException {
-        ServerProcess master = start(REDIS_SERVER, "repl-diskless-sync " + diskless + "\n");
+        CliNode master = start(REDIS_SERVER, "repl-diskless-sync " + diskless + "\n");
         List<String> keys = fill(master);
-        ServerProcess replica = start(JAVA_NODE, "");
+        CliNode replica = start(JAVA_NODE, "");
 
         follow(replica, master);
 
@@ -126,9 +126,9 @@ class InterchangeTest {
     @ParameterizedTest
     @ValueSource(strings = {"disabled", "on-empty-db", "swapdb"})
     void aRealReplicaReadsWhatAJavaMasterSends(String disklessLoad) throws IOException {
-        ServerProcess master = start(JAVA_NODE, "");
+        CliNode master = start(JAVA_NODE, "");
         List<String> keys = fill(master);
-        ServerProcess replica = start(REDIS_SERVER, "repl-diskless-load " + disklessLoad + "\n");
+        CliNode replica = start(REDIS_SERVER, "repl-diskless-load " + disklessLoad + "\n");
 
         follow(replica, master);
 
@@ -140,11 +140,11 @@ class InterchangeTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void aChainGoesOnAfterACutLinkAndAfterAFailoverWithoutAnotherFullSynchronisation(Kind kind) throws IOException {
-        ServerProcess first = start(kind, "");
+        CliNode first = start(kind, "");
         List<String> keys = fill(first);
-        ServerProcess second = start(otherThan(kind), "");
+        CliNode second = start(otherThan(kind), "");
         follow(second, first);
-        ServerProcess third = start(kind, "");
+        CliNode third = start(kind, "");
         follow(third, second);
         assertThat(contents(third, keys)).isEqualTo(contents(first, keys));
         assertThat(first.pipe("SET waited 1\nWAIT 1 20000\n")).isEqualTo("OK\n1");
@@ -174,8 +174,8 @@ class InterchangeTest {
     // only Valkey 9 itself reads what Valkey 9 dumps
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "VALKEY_9")
     void keysMigrateToAServerWithPassword(Kind kind) throws IOException {
-        ServerProcess source = start(kind, "");
-        ServerProcess target = start(otherThan(kind), "requirepass " + PASSWORD + "\n");
+        CliNode source = start(kind, "");
+        CliNode target = start(otherThan(kind), "requirepass " + PASSWORD + "\n");
         List<String> keys =
                 fill(source).stream().filter(key -> !key.contains("60x5000")).toList();
         List<String> before = contents(source, keys).stream()
@@ -201,7 +201,7 @@ class InterchangeTest {
         assertThat(migrate(source, target, secret, keys)).isEqualTo("NOKEY");
     }
 
-    private static Object migrate(ServerProcess source, ServerProcess target, List<String> options, List<String> keys)
+    private static Object migrate(CliNode source, CliNode target, List<String> options, List<String> keys)
             throws IOException {
         List<String> command =
                 new ArrayList<>(List.of("MIGRATE", "127.0.0.1", Integer.toString(target.port()), "", "0", "4000"));

@@ -1,11 +1,11 @@
 package org.clusterarium.test.mixed;
 
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
 
 import java.nio.file.Path;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +24,10 @@ class MixedClusterTest {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         Tools.nodeJar();
-        try (ServerCluster cluster = new ServerCluster(folder, "", "appendonly yes\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "appendonly yes\n")) {
             cluster.start(JAVA_NODE, JAVA_NODE, real);
             cluster.create(0);
-            ServerProcess replica = cluster.startAnother(JAVA_NODE);
+            CliNode replica = cluster.startAnother(JAVA_NODE);
             cluster.administrate(
                     "add-node",
                     replica.address(),

@@ -1,14 +1,14 @@
 package org.clusterarium.test.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.ClusterClient;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +32,8 @@ class MixedClusterUnderLoadTest {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         Tools.nodeJar();
-        try (ServerCluster cluster = new ServerCluster(folder, PASSWORD, "appendonly yes\n")) {
-            cluster.start(ServerCluster.threeOfEach(real));
+        try (CliCluster cluster = new CliCluster(folder, PASSWORD, "appendonly yes\n")) {
+            cluster.start(CliCluster.threeOfEach(real));
             cluster.create(1);
             pairAcrossKinds(cluster);
             new Operations(cluster, folder).run();
@@ -41,7 +41,7 @@ class MixedClusterUnderLoadTest {
     }
 
     /** redis-cli pairs nodes of one address at chance: each master gets a replica of the other kind. */
-    private static void pairAcrossKinds(ServerCluster cluster) {
+    private static void pairAcrossKinds(CliCluster cluster) {
         cluster.replicate(cluster.node(3), cluster.node(0));
         cluster.replicate(cluster.node(4), cluster.node(1));
         cluster.replicate(cluster.node(5), cluster.node(2));
@@ -50,11 +50,11 @@ class MixedClusterUnderLoadTest {
 
     /** What happens to the cluster, step by step. Masters are Java, real, Java; replicas the other way round. */
     private static final class Operations {
-        private final ServerCluster cluster;
+        private final CliCluster cluster;
         private final Path folder;
         private final WriteLoad load;
 
-        Operations(ServerCluster cluster, Path folder) {
+        Operations(CliCluster cluster, Path folder) {
             this.cluster = cluster;
             this.folder = folder;
             this.load = new WriteLoad(ValueType.ALL, cluster.ports(), cluster.password());
@@ -103,7 +103,7 @@ class MixedClusterUnderLoadTest {
 
         /** A fourth master joins empty, gets its share, which is small because each slot takes time, gives it back and leaves. */
         private void emptyMaster() throws IOException {
-            ServerProcess fourth = cluster.startAnother(JAVA_NODE);
+            CliNode fourth = cluster.startAnother(JAVA_NODE);
             String contact = cluster.node(0).address();
             assertThat(cluster.redisCli("add-node", fourth.address(), contact))
                     .contains("[OK] New node added correctly.");

@@ -7,10 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 
 /** Compares every key of a cluster, on its master and on its replica, with the same keys written to one redis-server. */
@@ -21,9 +21,9 @@ final class Verification implements AutoCloseable {
     private final List<RespClient> nodes = new ArrayList<>();
     private final RespClient oracle;
 
-    private Verification(ServerCluster cluster, RespClient oracle) throws IOException {
+    private Verification(CliCluster cluster, RespClient oracle) throws IOException {
         this.oracle = oracle;
-        for (ServerProcess node : cluster.nodes()) {
+        for (CliNode node : cluster.nodes()) {
             RespClient reader = new RespClient(node.port(), cluster.password());
             reader.call("READONLY");
             nodes.add(reader);
@@ -31,9 +31,9 @@ final class Verification implements AutoCloseable {
     }
 
     /** Fails when a standing or a grown key is not on exactly one master and one replica, whole, or when there are other keys. */
-    static void everyKeyIsWhole(ServerCluster cluster, List<GrowingKey> grown, Path folder) throws IOException {
+    static void everyKeyIsWhole(CliCluster cluster, List<GrowingKey> grown, Path folder) throws IOException {
         int port = FreePorts.next(1);
-        try (ServerProcess server = ServerProcess.standalone(ServerProcess.Kind.REDIS_SERVER, port, folder);
+        try (CliNode server = CliNode.standalone(CliNode.Kind.REDIS_SERVER, port, folder);
                 RespClient oracle = new RespClient(server.port(), "");
                 Verification verification = new Verification(cluster, oracle)) {
             List<String> keys =

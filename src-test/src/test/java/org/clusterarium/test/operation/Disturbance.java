@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
 
 /** What befalls an operation in its middle; servers are as before when it is over. A server is locked, because an upgrade may restart it. */
 enum Disturbance {
     NONE,
     PROGRAM_KILLED {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) {
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) {
             run.kill();
             return "";
         }
@@ -20,7 +20,7 @@ enum Disturbance {
     /** Goes on after a while, or never. */
     PROGRAM_HANGS {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) {
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) {
             run.suspend();
             long millis = park(random, 2_500);
             boolean isForgotten = random.nextBoolean();
@@ -34,8 +34,8 @@ enum Disturbance {
     },
     SERVER_KILLED {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) throws IOException {
-            ServerProcess node = oneOf(nodes, random);
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) throws IOException {
+            CliNode node = oneOf(nodes, random);
             synchronized (node) {
                 node.kill();
                 long millis = park(random, 1_000);
@@ -46,8 +46,8 @@ enum Disturbance {
     },
     SERVER_HANGS {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) {
-            ServerProcess node = oneOf(nodes, random);
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) {
+            CliNode node = oneOf(nodes, random);
             synchronized (node) {
                 node.suspend();
                 long millis = park(random, 4_000);
@@ -59,8 +59,8 @@ enum Disturbance {
     /** Every connection to a server breaks: those of the program and those of clients. */
     CONNECTIONS_CUT {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) throws IOException {
-            ServerProcess node = oneOf(nodes, random);
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) throws IOException {
+            CliNode node = oneOf(nodes, random);
             synchronized (node) {
                 try (RespClient client = new RespClient(node.port(), "")) {
                     client.call("CLIENT", "KILL", "TYPE", "normal");
@@ -75,20 +75,20 @@ enum Disturbance {
      */
     FAILED_OVER {
         @Override
-        String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) {
-            List<ServerProcess> replicas = nodes.stream()
+        String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) {
+            List<CliNode> replicas = nodes.stream()
                     .filter(node -> node.field("role", "INFO", "replication").equals("slave"))
                     .toList();
             if (replicas.isEmpty()) {
                 return "no replica";
             }
-            ServerProcess replica = oneOf(replicas, random);
+            CliNode replica = oneOf(replicas, random);
             return replica.address() + " " + replica.ask("CLUSTER", "FAILOVER");
         }
     };
 
     /** Returns what exactly happened. */
-    String befall(WarmProgram.Run run, List<ServerProcess> nodes, Random random) throws IOException {
+    String befall(WarmProgram.Run run, List<CliNode> nodes, Random random) throws IOException {
         return "";
     }
 
@@ -96,7 +96,7 @@ enum Disturbance {
         return this == PROGRAM_KILLED || this == PROGRAM_HANGS;
     }
 
-    private static ServerProcess oneOf(List<ServerProcess> nodes, Random random) {
+    private static CliNode oneOf(List<CliNode> nodes, Random random) {
         return nodes.get(random.nextInt(nodes.size()));
     }
 

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.test.operation.Program.Outcome;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode.Kind;
+import org.clusterarium.testservers.Await;
 
 /**
  * A cluster on which operations are disturbed one after the other while a client writes. Replicas are promoted by operations only: what a server
@@ -42,7 +42,7 @@ final class DisturbedCluster implements AutoCloseable {
 
     private final long seed;
     private final int databases;
-    private final ServerCluster servers;
+    private final CliCluster servers;
     private final RememberingWriter writer;
     private final WarmProgram program;
     private final Story story;
@@ -71,7 +71,7 @@ final class DisturbedCluster implements AutoCloseable {
         this.databases = databases;
         this.story = story;
         this.folder = folder;
-        this.servers = new ServerCluster(
+        this.servers = new CliCluster(
                 folder,
                 "",
                 DIRECTIVES

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.test.operation.Program.Outcome;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,15 +29,15 @@ class FailoverBackAndForthTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_SERVER", "REDIS_8", "REDIS_8_6", "VALKEY_9"})
     void everyFailoverLastsAndNothingIsLost(Kind kind, @TempDir Path folder) throws IOException {
-        try (ServerCluster servers = new ServerCluster(folder, "", "");
+        try (CliCluster servers = new CliCluster(folder, "", "");
                 WarmProgram program = new WarmProgram(new Program(folder))) {
             servers.start(kind, kind, kind, kind, kind, kind);
             servers.create(1);
             try (RememberingWriter writer = new RememberingWriter(servers.ports(), "", KEYS, 1).start()) {
-                ServerProcess first = servers.node(0);
-                ServerProcess second = replicaOf(first, servers.nodes());
+                CliNode first = servers.node(0);
+                CliNode second = replicaOf(first, servers.nodes());
                 for (int i = 0; i < FAILOVERS; i++) {
-                    ServerProcess next = i % 2 == 0 ? second : first;
+                    CliNode next = i % 2 == 0 ? second : first;
                     Outcome outcome = program.run("cluster", "failover", next.address(), "--yes");
                     assertThat(outcome.code()).as(outcome.output()).isZero();
                     assertThat(role(next)).isEqualTo("master");
@@ -53,7 +53,7 @@ class FailoverBackAndForthTest {
         }
     }
 
-    private static ServerProcess replicaOf(ServerProcess master, List<ServerProcess> nodes) {
+    private static CliNode replicaOf(CliNode master, List<CliNode> nodes) {
         String port = "" + master.port();
         return nodes.stream()
                 .filter(node -> node.field("master_port", "INFO", "replication").equals(port))
@@ -61,7 +61,7 @@ class FailoverBackAndForthTest {
                 .orElseThrow();
     }
 
-    private static String role(ServerProcess node) {
+    private static String role(CliNode node) {
         return node.field("role", "INFO", "replication");
     }
 }

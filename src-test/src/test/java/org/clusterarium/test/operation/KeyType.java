@@ -3,7 +3,7 @@ package org.clusterarium.test.operation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode.Kind;
 
 /** How a writer adds an element to a key of each type, and reads all elements back. Elements begin with a plus, and sort in the order in which they were written. */
 enum KeyType {

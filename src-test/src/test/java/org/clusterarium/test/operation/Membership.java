@@ -12,18 +12,18 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
 
 /**
  * Who is in the cluster and who is not, as most nodes see it.
  *
  * @param spares nodes that are in no cluster
  */
-record Membership(ClusterTopology view, List<ServerProcess> members, List<ServerProcess> spares) {
-    static Membership of(List<ServerProcess> nodes) throws IOException {
+record Membership(ClusterTopology view, List<CliNode> members, List<CliNode> spares) {
+    static Membership of(List<CliNode> nodes) throws IOException {
         List<ClusterTopology> views = new ArrayList<>();
-        for (ServerProcess node : nodes) {
+        for (CliNode node : nodes) {
             try (RespClient client = new RespClient(node.port(), "")) {
                 views.add(ClusterNodesParser.parse((String) client.call("CLUSTER", "NODES")));
             }
@@ -57,7 +57,7 @@ record Membership(ClusterTopology view, List<ServerProcess> members, List<Server
 
     /** Those that are in no cluster know only themselves. */
     void requireSparesAlone() throws IOException {
-        for (ServerProcess spare : spares) {
+        for (CliNode spare : spares) {
             try (RespClient client = new RespClient(spare.port(), "")) {
                 assertThat((String) client.call("CLUSTER", "NODES"))
                         .as("what " + spare.address() + " knows, which is in the cluster no more")
@@ -68,7 +68,7 @@ record Membership(ClusterTopology view, List<ServerProcess> members, List<Server
 
     /** As if they were new: with their old ids the others would refuse them for a minute. */
     void renewSpares() throws IOException {
-        for (ServerProcess spare : spares) {
+        for (CliNode spare : spares) {
             try (RespClient client = new RespClient(spare.port(), "")) {
                 client.call("FLUSHALL");
                 client.call("CLUSTER", "RESET", "HARD");

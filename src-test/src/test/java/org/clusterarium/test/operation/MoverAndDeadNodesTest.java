@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +29,10 @@ class MoverAndDeadNodesTest {
     void aTargetThatIsKilledComesBackOrIsReplacedByItsReplicaAndTheMoveGoesOn() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "appendonly yes\nsave \"\"\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "appendonly yes\nsave \"\"\n")) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
-            ServerProcess replica = cluster.startAnother(Kind.REDIS_SERVER);
+            CliNode replica = cluster.startAnother(Kind.REDIS_SERVER);
             String master = cluster.node(1).id();
             cluster.administrate(
                     "add-node",
@@ -52,9 +52,9 @@ class MoverAndDeadNodesTest {
         }
     }
 
-    private void comesBack(ServerCluster cluster, Program program) throws IOException {
-        ServerProcess source = cluster.node(0);
-        ServerProcess target = cluster.node(2);
+    private void comesBack(CliCluster cluster, Program program) throws IOException {
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(2);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_000)) {
             target.kill();
             run.proceed();
@@ -72,10 +72,10 @@ class MoverAndDeadNodesTest {
     }
 
     /** Nothing is written between the last look at the replica and the death of its master, so that nothing can be lost with it. */
-    private void isReplaced(ServerCluster cluster, Program program, RememberingWriter writer) throws IOException {
-        ServerProcess source = cluster.node(0);
-        ServerProcess target = cluster.node(1);
-        ServerProcess replica = cluster.node(3);
+    private void isReplaced(CliCluster cluster, Program program, RememberingWriter writer) throws IOException {
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(1);
+        CliNode replica = cluster.node(3);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_000)) {
             writer.verify(keys -> {
                 Await.until(
@@ -96,11 +96,11 @@ class MoverAndDeadNodesTest {
         cluster.awaitFollowing(target, replica);
     }
 
-    private static String offset(ServerProcess node, String field) {
+    private static String offset(CliNode node, String field) {
         return node.field(field, "INFO", "replication");
     }
 
-    private static void awaitClusterOk(ServerCluster cluster) {
+    private static void awaitClusterOk(CliCluster cluster) {
         cluster.nodes().forEach(node -> Await.until("cluster ok", TIMEOUT_SECONDS, node::clusterIsOk));
     }
 
@@ -109,7 +109,7 @@ class MoverAndDeadNodesTest {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         // a cluster that notices nothing meanwhile, however busy the machine is
-        try (ServerCluster cluster = new ServerCluster(folder, "", "save \"\"\ncluster-node-timeout 45000\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\ncluster-node-timeout 45000\n")) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
             Program program = new Program(folder);
@@ -125,9 +125,9 @@ class MoverAndDeadNodesTest {
         }
     }
 
-    private void hangs(ServerCluster cluster, Program program, ServerProcess hanging) {
-        ServerProcess source = cluster.node(0);
-        ServerProcess target = cluster.node(1);
+    private void hangs(CliCluster cluster, Program program, CliNode hanging) {
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(1);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 1_000, "--timeout", "2000")) {
             hanging.suspend();
             Program.Outcome failed;
@@ -146,8 +146,8 @@ class MoverAndDeadNodesTest {
     }
 
     /** Who only has to be told of the new owner is not waited for. */
-    private void thirdHangs(ServerCluster cluster, Program program) {
-        ServerProcess third = cluster.node(2);
+    private void thirdHangs(CliCluster cluster, Program program) {
+        CliNode third = cluster.node(2);
         try (Program.Run run =
                 program.haltedInTheMiddle(cluster.node(1), cluster.node(0), 1_000, "--timeout", "2000")) {
             third.suspend();

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +53,7 @@ class MoverKillTest {
     private void killAndCarryOn(Kind kind) throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "save \"\"\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\n")) {
             cluster.start(kind, kind, kind);
             cluster.create(0);
             Program program = new Program(folder);
@@ -74,9 +74,9 @@ class MoverKillTest {
     }
 
     /** One reshard, killed once or several times, then brought to its end or back; returns the number of kills. */
-    private int round(ServerCluster cluster, Program program, int round, Wholeness wholeness) {
-        ServerProcess source = cluster.node(round % 3);
-        ServerProcess target = cluster.node((round + 1 + random.nextInt(2)) % 3);
+    private int round(CliCluster cluster, Program program, int round, Wholeness wholeness) {
+        CliNode source = cluster.node(round % 3);
+        CliNode target = cluster.node((round + 1 + random.nextInt(2)) % 3);
         String pipeline = Integer.toString(random.nextBoolean() ? 48 : 1 + random.nextInt(8));
         String[] words = Program.reshard(source, target, SLOTS, "--pipeline", pipeline);
         List<String> story = new ArrayList<>(List.of("seed " + seed + " round " + round + " pipeline " + pipeline));
@@ -91,7 +91,7 @@ class MoverKillTest {
         return killed;
     }
 
-    private static String[] resume(ServerProcess seed, boolean back) {
+    private static String[] resume(CliNode seed, boolean back) {
         List<String> words = new ArrayList<>(List.of("cluster", "resume", seed.address()));
         if (back) {
             words.add("--roll-back");

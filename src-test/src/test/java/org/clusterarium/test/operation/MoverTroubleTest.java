@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +33,7 @@ class MoverTroubleTest {
     @TempDir
     Path folder;
 
-    private static ServerCluster cluster;
+    private static CliCluster cluster;
     private Program program;
     private RememberingWriter writer;
 
@@ -41,7 +41,7 @@ class MoverTroubleTest {
     static void startCluster() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        cluster = new ServerCluster(servers, "", "save \"\"\nenable-debug-command yes\n");
+        cluster = new CliCluster(servers, "", "save \"\"\nenable-debug-command yes\n");
         cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
         cluster.create(0);
     }
@@ -69,8 +69,8 @@ class MoverTroubleTest {
 
     @Test
     void keysThatTheTargetAlreadyHasAreNotReplacedBeforeSomebodyAllowsIt() throws IOException {
-        ServerProcess source = cluster.node(0);
-        ServerProcess target = cluster.node(1);
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(1);
         List<String> plan = new ArrayList<>(List.of(Program.reshard(source, target, 1)));
         plan.addAll(List.of("--dry-run", "--json"));
         int slot = Integer.parseInt(program.run(plan.toArray(String[]::new))
@@ -95,7 +95,7 @@ class MoverTroubleTest {
     }
 
     /** Puts a key of the source to both, against all rules. */
-    private static void strayKeyAt(ServerProcess source, ServerProcess target, String key, int slot) {
+    private static void strayKeyAt(CliNode source, CliNode target, String key, int slot) {
         String number = Integer.toString(slot);
         assertThat(source.cli("SET", key, "stray")).isEqualTo("OK");
         assertThat(target.cli("CLUSTER", "SETSLOT", number, "IMPORTING", source.id()))
@@ -116,8 +116,8 @@ class MoverTroubleTest {
 
     @Test
     void aFullTargetStopsTheMoveAndWithMoreMemoryItIsResumed() throws IOException {
-        ServerProcess source = cluster.node(2);
-        ServerProcess target = cluster.node(0);
+        CliNode source = cluster.node(2);
+        CliNode target = cluster.node(0);
         Program.Outcome full;
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_000)) {
             assertThat(target.cli("CONFIG", "SET", "maxmemory", "1mb")).isEqualTo("OK");
@@ -143,8 +143,8 @@ class MoverTroubleTest {
 
     @Test
     void aWrongPasswordAtTheTargetIsNamedAndTheWayBackWorksWhenItIsRight() throws IOException {
-        ServerProcess source = cluster.node(1);
-        ServerProcess target = cluster.node(2);
+        CliNode source = cluster.node(1);
+        CliNode target = cluster.node(2);
         int before = slots(target);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_000)) {
             assertThat(target.cli("CONFIG", "SET", "requirepass", "secret")).isEqualTo("OK");
@@ -166,17 +166,17 @@ class MoverTroubleTest {
         whole().of(writer);
     }
 
-    private static String withPassword(ServerProcess node, String... command) {
+    private static String withPassword(CliNode node, String... command) {
         List<String> words = new ArrayList<>(
                 List.of("redis-cli", "-p", Integer.toString(node.port()), "--no-auth-warning", "--pass", "secret"));
         words.addAll(List.of(command));
-        return ServerProcess.run(words, "");
+        return CliNode.run(words, "");
     }
 
     @Test
     void ofTwoMoversOneWorksAndCtrlCBringsItToASafePoint() throws IOException {
-        ServerProcess source = cluster.node(0);
-        ServerProcess target = cluster.node(2);
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(2);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_500)) {
             Program.Outcome second = program.run(Program.reshard(source, target, 10));
             assertThat(second.code()).isEqualTo(1);
@@ -211,8 +211,8 @@ class MoverTroubleTest {
 
     @Test
     void journalsThatAreTornGoOnAndThoseThatAreDamagedOrOfOthersAreNamed() throws IOException {
-        ServerProcess source = cluster.node(1);
-        ServerProcess target = cluster.node(0);
+        CliNode source = cluster.node(1);
+        CliNode target = cluster.node(0);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_000)) {
             run.kill();
         }
@@ -228,7 +228,7 @@ class MoverTroubleTest {
         Files.writeString(journal, "179524", java.nio.file.StandardOpenOption.APPEND);
         Path foreign = journal.resolveSibling("20200101-000000-000-reshard.journal");
         String others = new String(whole, java.nio.charset.StandardCharsets.UTF_8);
-        for (ServerProcess node : cluster.nodes()) {
+        for (CliNode node : cluster.nodes()) {
             others = others.replace(node.id(), new StringBuilder(node.id()).reverse());
         }
         Files.writeString(foreign, others);
@@ -238,7 +238,7 @@ class MoverTroubleTest {
         assertThat(program.run("cluster", "resume", source.address()).output()).contains("Nothing is left to do");
     }
 
-    private static int slots(ServerProcess node) {
+    private static int slots(CliNode node) {
         return new Wholeness(List.of(node), "").slotsOf(node);
     }
 

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.test.Repository;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.Signals;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.Signals;
 
 /** The program as it is delivered, in processes of their own, with folders of the test for its journals. */
 public final class Program {
@@ -119,7 +119,7 @@ public final class Program {
     }
 
     /** The words of a reshard. */
-    public static String[] reshard(ServerProcess source, ServerProcess target, int slots, String... more) {
+    public static String[] reshard(CliNode source, CliNode target, int slots, String... more) {
         List<String> words = new ArrayList<>(List.of("cluster", "reshard", source.address(), "--yes"));
         words.addAll(List.of("--from", source.address(), "--to", target.address(), "--slots", "" + slots));
         words.addAll(List.of(more));
@@ -127,7 +127,7 @@ public final class Program {
     }
 
     /** Starts a slow reshard and lets the program stand still (SIGSTOP) as soon as its first step is done, so that the next is under way. */
-    Run haltedInTheMiddle(ServerProcess source, ServerProcess target, int slots, String... more) {
+    Run haltedInTheMiddle(CliNode source, CliNode target, int slots, String... more) {
         List<String> words = new ArrayList<>(List.of(reshard(source, target, slots, more)));
         words.addAll(List.of("--pipeline", "2"));
         long before = written();

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.test.operation.Program.Outcome;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +30,10 @@ class RestartAfterResetTest {
     @ParameterizedTest
     @EnumSource(names = {"REDIS_SERVER", "REDIS_8_6", "VALKEY_9"})
     void anAppendOnlyFileBringsNothingBack(Kind kind, @TempDir Path folder) throws IOException {
-        try (ServerCluster servers = new ServerCluster(folder, "", "appendonly yes\nsave \"\"\n");
+        try (CliCluster servers = new CliCluster(folder, "", "appendonly yes\nsave \"\"\n");
                 WarmProgram program = new WarmProgram(new Program(folder))) {
-            ServerProcess node = startBeside(servers, kind);
-            List<ServerProcess> members = servers.nodes().subList(0, MEMBERS);
+            CliNode node = startBeside(servers, kind);
+            List<CliNode> members = servers.nodes().subList(0, MEMBERS);
             String seed = members.getFirst().address();
             try (RememberingWriter writer = new RememberingWriter(servers.ports(), "", KEYS, 1).start()) {
                 comeAndGo(program, node, seed);
@@ -51,9 +51,9 @@ class RestartAfterResetTest {
     /** A replica has the snapshot that its master sent, even if it saves none itself. */
     @Test
     void aSnapshotBringsNothingBack(@TempDir Path folder) throws IOException {
-        try (ServerCluster servers = new ServerCluster(folder, "", "save \"\"\n");
+        try (CliCluster servers = new CliCluster(folder, "", "save \"\"\n");
                 WarmProgram program = new WarmProgram(new Program(folder))) {
-            ServerProcess node = startBeside(servers, Kind.REDIS_SERVER);
+            CliNode node = startBeside(servers, Kind.REDIS_SERVER);
             String seed = servers.nodes().getFirst().address();
             try (RememberingWriter writer = new RememberingWriter(servers.ports(), "", KEYS, 1).start()) {
                 comeAndGo(program, node, seed);
@@ -66,14 +66,14 @@ class RestartAfterResetTest {
     }
 
     /** A cluster, and a server that is not in it. */
-    private static ServerProcess startBeside(ServerCluster servers, Kind kind) throws IOException {
+    private static CliNode startBeside(CliCluster servers, Kind kind) throws IOException {
         servers.start(kind, kind, kind);
         servers.create(0);
         return servers.startAnother(kind);
     }
 
     /** The node is a replica for a while, and restarts afterwards. */
-    private static void comeAndGo(WarmProgram program, ServerProcess node, String seed) throws IOException {
+    private static void comeAndGo(WarmProgram program, CliNode node, String seed) throws IOException {
         succeed(program.run("cluster", "add-node", node.address(), seed, "--replica", "--yes"));
         succeed(program.run("cluster", "remove-node", seed, node.address(), "--yes"));
         restart(node);
@@ -83,7 +83,7 @@ class RestartAfterResetTest {
         node.ask("CLUSTER", "RESET", "HARD");
     }
 
-    private static void restart(ServerProcess node) throws IOException {
+    private static void restart(CliNode node) throws IOException {
         node.kill();
         node.restart();
     }

@@ -1,10 +1,8 @@
 package org.clusterarium.test.operation;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 
 /**
  * A rolling upgrade, and the operator's part of it.
@@ -17,21 +15,17 @@ record Upgrade(Kind newer, String version) {
     }
 
     /** Starts the servers that the question names with the newer version. */
-    void answer(String question, List<ServerProcess> nodes) {
-        for (ServerProcess node : nodes) {
+    void answer(String question, List<CliNode> nodes) {
+        for (CliNode node : nodes) {
             if (question.contains(node.address())) {
                 synchronized (node) {
-                    try {
-                        node.upgradeTo(newer);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
+                    node.upgradeTo(newer);
                 }
             }
         }
     }
 
-    boolean isDone(List<ServerProcess> members) {
+    boolean isDone(List<CliNode> members) {
         return members.stream().allMatch(node -> node.kind() == newer);
     }
 }

@@ -26,7 +26,7 @@ import java.util.zip.ZipEntry;
 import org.clusterarium.app.window.WaitingMain;
 import org.clusterarium.test.Repository;
 import org.clusterarium.test.operation.Program.Outcome;
-import org.clusterarium.test.server.Signals;
+import org.clusterarium.testservers.Signals;
 
 /**
  * The program as {@link Program} runs it, for thousands of runs. One process carries out all commands that nobody disturbs, so that its code is

@@ -16,25 +16,25 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
-import org.clusterarium.test.server.ServerProcess;
+import org.clusterarium.testservers.Await;
 
 /** What must be true of a cluster when an operation is over, however often it was interrupted. */
 final class Wholeness {
     private static final int TIMEOUT_SECONDS = 20;
     private static final int LOG_LINES = 60;
 
-    private final List<ServerProcess> nodes;
+    private final List<CliNode> nodes;
     private final String password;
     private final int databases;
 
-    Wholeness(List<ServerProcess> nodes, String password) {
+    Wholeness(List<CliNode> nodes, String password) {
         this(nodes, password, 1);
     }
 
     /** @param databases that hold keys, from 0 on */
-    Wholeness(List<ServerProcess> nodes, String password, int databases) {
+    Wholeness(List<CliNode> nodes, String password, int databases) {
         this.nodes = List.copyOf(nodes);
         this.password = password;
         this.databases = databases;
@@ -63,16 +63,16 @@ final class Wholeness {
         return same && closed && covered == HashSlot.COUNT;
     }
 
-    private ClusterTopology view(ServerProcess node) {
+    private ClusterTopology view(CliNode node) {
         return ClusterNodesParser.parse((String) call(node, "CLUSTER", "NODES"));
     }
 
     /** How many slots the node says that it owns. */
-    int slotsOf(ServerProcess node) {
+    int slotsOf(CliNode node) {
         return myself(node).slots().size();
     }
 
-    private ClusterNode myself(ServerProcess node) {
+    private ClusterNode myself(CliNode node) {
         return view(node).nodes().stream()
                 .filter(known -> known.has(NodeFlag.MYSELF))
                 .findFirst()
@@ -81,7 +81,7 @@ final class Wholeness {
 
     private void everyKeyIsWithItsOwnerOnly(int keys) throws IOException {
         Set<String> seen = new TreeSet<>();
-        for (ServerProcess node : nodes) {
+        for (CliNode node : nodes) {
             ClusterNode self = myself(node);
             for (int database = 0; self.isMaster() && database < databases; database++) {
                 for (String name : keys(node, database)) {
@@ -97,7 +97,7 @@ final class Wholeness {
         assertThat(seen).as("keys").hasSize(keys);
     }
 
-    private List<String> keys(ServerProcess node, int database) throws IOException {
+    private List<String> keys(CliNode node, int database) throws IOException {
         try (RespClient client = new RespClient(node.port(), password)) {
             client.select(database);
             return ((List<?>) client.call("KEYS", "*"))
@@ -105,7 +105,7 @@ final class Wholeness {
         }
     }
 
-    private Object call(ServerProcess node, String... command) {
+    private Object call(CliNode node, String... command) {
         try (RespClient client = new RespClient(node.port(), password)) {
             return client.call(command);
         } catch (IOException e) {
@@ -113,7 +113,7 @@ final class Wholeness {
         }
     }
 
-    private String told(ServerProcess node) {
+    private String told(CliNode node) {
         try {
             return (String) call(node, "CLUSTER", "NODES");
         } catch (UncheckedIOException silent) {
@@ -124,7 +124,7 @@ final class Wholeness {
     /** How each node sees the cluster. */
     String evidence() {
         List<String> all = new ArrayList<>();
-        for (ServerProcess node : nodes) {
+        for (CliNode node : nodes) {
             all.add(node.address() + "\n" + told(node));
             List<String> log = node.log().lines().toList();
             all.addAll(log.subList(Math.max(0, log.size() - LOG_LINES), log.size()));

@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.ServerSetup;
 
 /**
  * How tests start the Java node: the jar as it is delivered, on the machine's default java. Tests start hundreds, which live for seconds: each reads
@@ -71,20 +74,15 @@ public final class JavaNode {
         Path archive = folder.resolve("classes.jsa");
         List<String> words = new ArrayList<>(command("-XX:ArchiveClassesAtExit=" + archive, List.of()));
         words.add(configuration.toString());
-        Process node = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("out.txt").toFile())
-                .start();
-        try {
+        Path log = folder.resolve("out.txt");
+        try (RedisProcess node =
+                RedisProcess.launch(new ServerSetup(words, NodeAddress.of("127.0.0.1", port), folder, log, ""))) {
             Await.until("port " + port + " answers", TIMEOUT_SECONDS, () -> serves(port));
-            ServerProcess.run(List.of("redis-cli", "-p", Integer.toString(port), "SHUTDOWN", "NOSAVE"), "");
-            if (!node.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || !Files.exists(archive)) {
-                throw new IOException("no archive: " + Files.readString(folder.resolve("out.txt")));
+            node.ask("SHUTDOWN", "NOSAVE");
+            Await.until("the node has exited", () -> !node.isAlive());
+            if (!Files.exists(archive)) {
+                throw new IOException("no archive: " + node.log());
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            node.destroyForcibly();
         }
         return archive;
     }

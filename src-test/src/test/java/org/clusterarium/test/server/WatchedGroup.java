@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode.Kind;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 
 /**

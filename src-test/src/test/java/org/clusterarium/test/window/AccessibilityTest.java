@@ -21,9 +21,9 @@ import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
+import org.clusterarium.test.server.CliCluster;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +73,7 @@ class AccessibilityTest {
     void everyControlSpeaksAndNoTextIsCutOff() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "slowlog-log-slower-than 500\n");
+        try (CliCluster cluster = new CliCluster(folder, "", "slowlog-log-slower-than 500\n");
                 ConnectedWindow opened = new ConnectedWindow(folder, 1280, 800);
                 OwnLabs labs = new OwnLabs(opened.window());
                 FleetWatch fleet = new FleetWatch(name -> Allowance.NONE)) {

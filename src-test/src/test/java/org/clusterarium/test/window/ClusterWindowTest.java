@@ -17,12 +17,12 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.ClusterClient;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.slotmap.SlotMapView;
 import org.clusterarium.views.topology.TopologyView;
 import org.clusterarium.views.wizard.catalog.WizardKind;
@@ -41,14 +41,14 @@ class ClusterWindowTest {
     @TempDir
     private static Path folder;
 
-    private static ServerCluster cluster;
+    private static CliCluster cluster;
     private static ConnectedWindow window;
 
     @BeforeAll
     static void connect() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        cluster = new ServerCluster(folder, "", "");
+        cluster = new CliCluster(folder, "", "");
         cluster.startOn("127.0.0.11", "127.0.0.12", "127.0.0.13", "127.0.0.11", "127.0.0.12", "127.0.0.13");
         cluster.create(1);
         try (ClusterClient client = new ClusterClient(cluster.ports(), "")) {
@@ -155,7 +155,7 @@ class ClusterWindowTest {
 
     @Test
     void anEmptyServerJoinsWithItsShareAndLeavesAgain() throws IOException {
-        ServerProcess newcomer = cluster.startAnother(Kind.REDIS_SERVER);
+        CliNode newcomer = cluster.startAnother(Kind.REDIS_SERVER);
         NodeId id = new NodeId(newcomer.id());
         window.press("wizard.add-node");
         window.type("add-node-address", newcomer.address());
@@ -199,11 +199,11 @@ class ClusterWindowTest {
         window.awaitText("running-operation", "You can work on " + host + " now");
         assertThat(masters()).noneMatch(master -> master.address().host().equals(host));
         window.picture("cluster-maintenance");
-        List<ServerProcess> there = cluster.nodes().stream()
+        List<CliNode> there = cluster.nodes().stream()
                 .filter(node -> cluster.announced(node).startsWith(host + ":"))
                 .toList();
-        there.forEach(ServerProcess::stop);
-        for (ServerProcess node : there) {
+        there.forEach(CliNode::stop);
+        for (CliNode node : there) {
             node.restart();
         }
         window.click("operation-hand-over-done");
@@ -214,7 +214,7 @@ class ClusterWindowTest {
 
     @Test
     void aCancelledWizardLeavesNothing() throws IOException {
-        ServerProcess newcomer = cluster.startAnother(Kind.REDIS_SERVER);
+        CliNode newcomer = cluster.startAnother(Kind.REDIS_SERVER);
         String audit = audit();
         for (WizardKind kind : WizardKind.values()) {
             if (kind != WizardKind.CREATE) {
@@ -336,7 +336,7 @@ class ClusterWindowTest {
         return seenBy(cluster.node(0)).node(node).orElseThrow().slots();
     }
 
-    private static ClusterTopology seenBy(ServerProcess node) {
+    private static ClusterTopology seenBy(CliNode node) {
         return ClusterNodesParser.parse(node.cli("CLUSTER", "NODES"));
     }
 
@@ -344,7 +344,7 @@ class ClusterWindowTest {
         return Long.parseLong(server(master.id()).cli("DBSIZE"));
     }
 
-    private static ServerProcess server(NodeId id) {
+    private static CliNode server(NodeId id) {
         int port = seenBy(cluster.node(0)).node(id).orElseThrow().address().port();
         return cluster.nodes().stream()
                 .filter(node -> node.port() == port)

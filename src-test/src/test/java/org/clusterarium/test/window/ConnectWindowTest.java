@@ -12,10 +12,10 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +41,7 @@ class ConnectWindowTest {
 
     @Test
     void productionIsConnectedObservedAndOperatedOnlyByName() throws Exception {
-        try (ServerCluster cluster = new ServerCluster(folder, "sesame", "cluster-require-full-coverage no\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "sesame", "cluster-require-full-coverage no\n")) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
             window.press("connect");

@@ -26,7 +26,7 @@ import org.clusterarium.app.window.RemoteConnections;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;

@@ -10,9 +10,9 @@ import javafx.scene.input.KeyCode;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
+import org.clusterarium.test.server.CliCluster;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class CreateWindowTest {
     void emptyServersAreFoundAndBecomeACluster() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster servers = new ServerCluster(folder, "sesame", "");
+        try (CliCluster servers = new CliCluster(folder, "sesame", "");
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             servers.startOn("127.0.0.11", "127.0.0.12", "127.0.0.13", "127.0.0.11", "127.0.0.12", "127.0.0.13");
             List<String> addresses =
@@ -95,7 +95,7 @@ class CreateWindowTest {
         }
     }
 
-    private static ClusterTopology topology(ServerCluster servers) {
+    private static ClusterTopology topology(CliCluster servers) {
         return ClusterNodesParser.parse(servers.node(0).cli("CLUSTER", "NODES"));
     }
 }

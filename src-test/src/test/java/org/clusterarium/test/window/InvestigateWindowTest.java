@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.TextField;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.page.ResultTable;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +42,7 @@ class InvestigateWindowTest {
     void eachCauseIsTheAnswerOfItsPage() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "slowlog-log-slower-than 2000\n");
+        try (CliCluster cluster = new CliCluster(folder, "", "slowlog-log-slower-than 2000\n");
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
@@ -86,7 +86,7 @@ class InvestigateWindowTest {
         }
     }
 
-    private static void detailsFollowTheTable(ConnectedWindow window, ServerCluster cluster) throws IOException {
+    private static void detailsFollowTheTable(ConnectedWindow window, CliCluster cluster) throws IOException {
         window.press("show.configuration");
         choose(window, "25");
         cluster.node(1).ask("CONFIG", "SET", "hz", "26");

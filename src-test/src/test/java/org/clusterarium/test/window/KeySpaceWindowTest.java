@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.page.ResultTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class KeySpaceWindowTest {
     void fromAllKeysToThePlanForASlot() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "repl-diskless-sync-delay 0\n");
+        try (CliCluster cluster = new CliCluster(folder, "", "repl-diskless-sync-delay 0\n");
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
@@ -67,7 +67,7 @@ class KeySpaceWindowTest {
     void keysAreATreeWithTypeSizeAndExpiry() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "");
+        try (CliCluster cluster = new CliCluster(folder, "", "");
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);

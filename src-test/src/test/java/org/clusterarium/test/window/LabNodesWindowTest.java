@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.words.NodeNames;

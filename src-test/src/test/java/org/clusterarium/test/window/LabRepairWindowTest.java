@@ -10,7 +10,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

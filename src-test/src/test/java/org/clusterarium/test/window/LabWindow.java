@@ -14,7 +14,7 @@ import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;

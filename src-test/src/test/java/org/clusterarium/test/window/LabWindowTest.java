@@ -19,7 +19,6 @@ import javafx.scene.input.MouseButton;
 import javafx.stage.Window;
 import org.clusterarium.model.check.Light;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -27,52 +26,31 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.views.topology.TopologyView;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A user before the real window on a real lab. */
 class LabWindowTest {
-    private static final LabOptions LAB = new LabOptions(3, 3, 1, 21900, 2000);
+    private LabWindow lab;
 
-    private static LabWindow lab;
-
-    @BeforeAll
-    static void openTheWindow() throws LabStartException {
-        lab = LabWindow.open(LAB);
+    @BeforeEach
+    void openTheWindow() throws LabStartException {
+        lab = LabWindow.open(new LabOptions(3, 3, 1, FreePorts.next(2), 2000));
         Await.until(
                 "six nodes are shown", 20, () -> lab.shown().topology().nodes().size() == 6);
     }
 
-    @AfterAll
-    static void closeTheWindow() {
+    @AfterEach
+    void closeTheWindow() {
         lab.close();
     }
 
-    /** The failover of another test leaves two masters on one host. Without them, the rest is no majority. */
-    private static void beginWithOneMasterOnEachHost() throws LabStartException {
-        if (!lab.latest().topology().masters().stream()
-                .allMatch(master -> new LabNames(lab.latest().hosts()).beganAsMaster(master.id()))) {
-            closeTheWindow();
-            openTheWindow();
-        }
-    }
-
-    @AfterEach
-    void goLiveAndBackToTheFirstPage() {
-        LabWindow.onFx(() -> {
-            lab.window().moment().goLive();
-            lab.view().run("show.chaos");
-            return true;
-        });
-    }
-
     @Test
-    void aKilledHostIsReplacedAndComesBack() throws LabStartException {
-        beginWithOneMasterOnEachHost();
+    void aKilledHostIsReplacedAndComesBack() {
         lab.click("kill-host02");
 
         Await.until(
@@ -112,7 +90,7 @@ class LabWindowTest {
     }
 
     /** Cuts the host off, or connects it again. */
-    private static void turnNetwork(String host) {
+    private void turnNetwork(String host) {
         Button further = (Button) lab.node("further-" + host);
         LabWindow.onFx(() -> {
             further.fire();
@@ -124,8 +102,7 @@ class LabWindowTest {
     }
 
     @Test
-    void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() throws LabStartException {
-        beginWithOneMasterOnEachHost();
+    void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() {
         Await.until("writes go on", 20, () -> answers().get(Light.Question.TAKES_WRITES) == Light.Answer.YES);
         turnNetwork("host01");
 
@@ -171,7 +148,6 @@ class LabWindowTest {
         Await.until(
                 "the reason is told", 10, () -> lab.text("experiment-problem").contains("nowhere"));
 
-        // masters stay where the other tests need them
         write("delay 20 40\nwait 2\ndelay off\nuntil healed");
         lab.click("experiment-begin");
         Await.until(
@@ -183,7 +159,7 @@ class LabWindowTest {
                 .contains("delay 20 40\n", "delay off\n");
     }
 
-    private static void write(String experiment) {
+    private void write(String experiment) {
         LabWindow.onFx(() -> {
             lab.window().experiment().text().set(experiment);
             return true;
@@ -207,7 +183,7 @@ class LabWindowTest {
         Await.until("no menu", 10, () -> menuTexts().findAny().isEmpty());
     }
 
-    private static Map<Light.Question, Light.Answer> answers() {
+    private Map<Light.Question, Light.Answer> answers() {
         DeploymentSnapshot shown = lab.shown();
         return Light.of(shown).stream().collect(Collectors.toMap(Light::question, Light::answer));
     }
@@ -313,7 +289,7 @@ class LabWindowTest {
         Await.until("English again", 10, () -> lab.text("palette-button").equals("Search"));
     }
 
-    private static void switchLanguage() {
+    private void switchLanguage() {
         LabWindow.onFx(() -> {
             lab.view().run("language");
             return true;
@@ -321,7 +297,7 @@ class LabWindowTest {
     }
 
     /** Rests at a moment shortly after a message was sent, so that one is on its way in the picture. */
-    private static void seekToABusyMoment() {
+    private void seekToABusyMoment() {
         long moment = traffic().getLast().timeMicros() + 150_000;
         LabWindow.onFx(() -> {
             lab.window().moment().seek(moment);
@@ -330,18 +306,18 @@ class LabWindowTest {
     }
 
     /** All but the newest: what is drawn lags behind. */
-    private static List<TraceEvent.BusTraffic> traffic() {
+    private List<TraceEvent.BusTraffic> traffic() {
         Timeline timeline = lab.session().cluster().timeline();
         return timeline.traffic(timeline.startMicros(), timeline.endMicros() - 1_500_000);
     }
 
-    private static boolean storyContains(String word) {
+    private boolean storyContains(String word) {
         return LabWindow.onFx(() -> lab.view().lookupAll("#story .label").stream()
                 .anyMatch(
                         label -> label instanceof Labeled text && text.getText().contains(word)));
     }
 
-    private static String texts(String id) {
+    private String texts(String id) {
         return LabWindow.onFx(() -> lab.view().lookupAll("#" + id + " .label").stream()
                 .filter(Labeled.class::isInstance)
                 .map(label -> ((Labeled) label).getText())

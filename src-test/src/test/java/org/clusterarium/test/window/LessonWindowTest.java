@@ -9,7 +9,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

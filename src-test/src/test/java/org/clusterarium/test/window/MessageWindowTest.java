@@ -14,7 +14,7 @@ import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.SimulationClock;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.scene.Sprite;
 import org.clusterarium.views.topology.TopologyView;

@@ -18,10 +18,10 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,8 +38,8 @@ class MigrationWindowTest {
     @TempDir
     private Path folder;
 
-    private ServerProcess old;
-    private ServerProcess fresh;
+    private CliNode old;
+    private CliNode fresh;
     private ConnectedWindow window;
     private boolean isInspected;
 
@@ -48,9 +48,8 @@ class MigrationWindowTest {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         int port = FreePorts.next(2);
-        old = ServerProcess.launch(
-                Kind.REDIS_SERVER, port, folder, DIRECTIVES + "requirepass " + PASSWORD + "\n", PASSWORD);
-        fresh = ServerProcess.launch(Kind.REDIS_SERVER, port + 1, folder, DIRECTIVES, "");
+        old = CliNode.launch(Kind.REDIS_SERVER, port, folder, DIRECTIVES + "requirepass " + PASSWORD + "\n", PASSWORD);
+        fresh = CliNode.launch(Kind.REDIS_SERVER, port + 1, folder, DIRECTIVES, "");
         old.awaitAnswer();
         fresh.awaitAnswer();
         old.cli("DEBUG", "POPULATE", "2000");
@@ -126,7 +125,7 @@ class MigrationWindowTest {
             Await.until(
                     "the Sentinel answers",
                     60,
-                    () -> ServerProcess.run(List.of(Kind.REDIS_SERVER.cli(), "-p", "" + port, "PING"), "")
+                    () -> CliNode.run(List.of(Kind.REDIS_SERVER.cli(), "-p", "" + port, "PING"), "")
                             .equals("PONG"));
             press("preview");
             window.awaitText("migration-problem", "watch several masters");

@@ -13,7 +13,7 @@ import javafx.scene.input.KeyCode;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.lesson.LessonViewModel;

@@ -18,10 +18,10 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.theme.Theme;
@@ -39,14 +39,14 @@ class ProductionWindowTest {
     @TempDir
     private Path folder;
 
-    private ServerProcess server;
+    private CliNode server;
     private ConnectedWindow window;
 
     @BeforeEach
     void start() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        server = ServerProcess.launch(
+        server = CliNode.launch(
                 Kind.REDIS_SERVER, FreePorts.next(1), folder, "requirepass " + PASSWORD + "\n", PASSWORD);
         server.awaitAnswer();
         window = new ConnectedWindow(folder, 1280, 720);

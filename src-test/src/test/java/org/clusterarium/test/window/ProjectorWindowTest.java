@@ -15,7 +15,7 @@ import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonReader;
 import org.junit.jupiter.api.Tag;

@@ -6,7 +6,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

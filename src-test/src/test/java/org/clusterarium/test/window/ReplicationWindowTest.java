@@ -9,10 +9,10 @@ import java.util.List;
 import javafx.geometry.Point2D;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.views.slotmap.SlotMapView;
 import org.clusterarium.views.topology.TopologyView;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A master with two replicas outside a cluster, operated with mouse and keyboard. */
 @Tag("slow")
 class ReplicationWindowTest {
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<CliNode> servers = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -38,7 +38,7 @@ class ReplicationWindowTest {
         Tools.need("redis-cli");
         int port = FreePorts.next(3);
         for (int i = 0; i < 3; i++) {
-            servers.add(ServerProcess.standalone(Kind.REDIS_SERVER, port + i, folder));
+            servers.add(CliNode.standalone(Kind.REDIS_SERVER, port + i, folder));
         }
         server(0).cli("SET", "key", "value");
         for (int i = 1; i < 3; i++) {
@@ -54,10 +54,10 @@ class ReplicationWindowTest {
         if (window != null) {
             window.close();
         }
-        servers.forEach(ServerProcess::close);
+        servers.forEach(CliNode::close);
     }
 
-    private ServerProcess server(int index) {
+    private CliNode server(int index) {
         return servers.get(index);
     }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import javafx.scene.control.Button;
-import org.clusterarium.test.server.Await;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class TroubleWindowTest {
         Tools.need("redis-cli");
     }
 
-    private static void form(ServerCluster cluster, ConnectedWindow window) throws IOException {
+    private static void form(CliCluster cluster, ConnectedWindow window) throws IOException {
         cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
         cluster.create(0);
         window.operate("127.0.0.1:" + cluster.node(0).port(), 3);
@@ -36,7 +36,7 @@ class TroubleWindowTest {
 
     @Test
     void aSlotThatItsOwnerDisclaimsIsRepairedWithoutAFalseWarning() throws IOException {
-        try (ServerCluster cluster = new ServerCluster(folder, "", "");
+        try (CliCluster cluster = new CliCluster(folder, "", "");
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             form(cluster, window);
             cluster.node(2).ask("CLUSTER", "DELSLOTS", "12001");

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.test.operation.Program;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.test.server.CliCluster;
+import org.clusterarium.test.server.CliNode;
+import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.ClusterClient;
-import org.clusterarium.test.server.ServerCluster;
-import org.clusterarium.test.server.ServerProcess;
-import org.clusterarium.test.server.ServerProcess.Kind;
 import org.clusterarium.test.server.Tools;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class UnfinishedOperationWindowTest {
     void whatAKilledApplicationLeftIsResumedByTheNextWindow() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
-        try (ServerCluster cluster = new ServerCluster(folder, "", "save \"\"\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\n")) {
             cluster.start(Kind.REDIS_SERVER, Kind.REDIS_SERVER, Kind.REDIS_SERVER);
             cluster.create(0);
             try (ClusterClient client = new ClusterClient(cluster.ports(), "")) {
@@ -38,7 +38,7 @@ class UnfinishedOperationWindowTest {
                     client.call("key" + i, List.of("SET", "key" + i, "value" + i));
                 }
             }
-            ServerProcess target = cluster.node(1);
+            CliNode target = cluster.node(1);
             long before = slots(target);
             killInTheMiddle(cluster.node(0), target, before);
 
@@ -58,7 +58,7 @@ class UnfinishedOperationWindowTest {
         }
     }
 
-    private void killInTheMiddle(ServerProcess source, ServerProcess target, long before) {
+    private void killInTheMiddle(CliNode source, CliNode target, long before) {
         String[] slowly = Program.reshard(source, target, SLOTS, "--throttle", "50");
         try (Program.Run run = new Program(folder).start(slowly)) {
             Await.quickly("some slots have moved", 60, () -> slots(target) > before);
@@ -68,7 +68,7 @@ class UnfinishedOperationWindowTest {
         assertThat(slots(target)).isBetween(before + 1, before + SLOTS - 1);
     }
 
-    private static long slots(ServerProcess node) {
+    private static long slots(CliNode node) {
         String self = node.cli("CLUSTER", "NODES")
                 .lines()
                 .filter(line -> line.contains("myself"))

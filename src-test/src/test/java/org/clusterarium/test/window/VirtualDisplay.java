@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 
 /** An X server without a screen, and the programs that were started on it. */
 public final class VirtualDisplay implements AutoCloseable {

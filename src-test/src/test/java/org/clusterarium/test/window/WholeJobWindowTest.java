@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.test.server.Await;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.scene.Actor;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.scene.Particle;

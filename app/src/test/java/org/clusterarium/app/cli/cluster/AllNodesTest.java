@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.clusterarium.app.support.BusyClient;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AllNodesTest {
     @AutoClose
-    private static RealCluster cluster;
+    private static TestDeployment cluster;
 
     private static String seed;
     private static String other;
@@ -33,7 +33,7 @@ class AllNodesTest {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.start(3, 0, "--masterauth", "hunter2");
+        cluster = TestDeployment.cluster(3, 0, "--masterauth", "hunter2");
         seed = cluster.server(0).address().hostAndPort();
         other = cluster.server(1).address().hostAndPort();
     }
@@ -123,7 +123,7 @@ class AllNodesTest {
 
     @Test
     void aSingleServerAnswersToo() {
-        try (RealRedis alone = RealRedis.start()) {
+        try (RedisProcess alone = RedisProcess.start()) {
             for (String command : new String[] {"slowlog --by-command", "clients --by-address", "config", "latency"}) {
                 run("cluster " + command + " " + alone.address().hostAndPort());
             }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.testservers.Certificates;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class CertificateNamesTest {
     @Test
     void onlyTheNameInTheCertificateIsAccepted() {
         Certificates made = Certificates.in(folder, "localhost", "client");
-        try (RealRedis server = RealRedis.startEncrypted(made, "localhost")) {
+        try (RedisProcess server = RedisProcess.startEncrypted(made, "localhost")) {
             Commands commands = new Commands(folder);
             String named = "localhost:" + server.address().port();
             String numbered = server.address().hostAndPort();

@@ -21,11 +21,12 @@ import org.clusterarium.app.cli.ClusterariumCommand;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class ClusterCommandTest {
 
     @Test
     void aClusterIsCheckedAndItsDamageFound() throws IOException {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             String seed = cluster.server(1).address().hostAndPort();
             assertThat(execute("cluster", "check", seed)).as(err + "" + out).isEqualTo(4);
             assertThat(execute("cluster", "check", seed, "--accept", "MasterWithoutReplica"))
@@ -98,7 +99,7 @@ class ClusterCommandTest {
         Pattern facts = Pattern.compile(
                 "127\\.0\\.0\\.1:\\d+|(?<=\\[)\\d+-\\d+(?=])|\\d+ keys \\| \\d+ slots|\\d+ keys in \\d+ masters"
                         + "|[\\d.]+ keys per slot on average|All nodes agree|All 16384 slots covered");
-        try (RealCluster cluster = RealCluster.start(3, 3)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3)) {
             cluster.send(0, "SET", "{06S}", "slot 0");
             String seed = cluster.server(1).address().hostAndPort();
             Process other = new ProcessBuilder("redis-cli", "--cluster", "check", seed)
@@ -118,7 +119,7 @@ class ClusterCommandTest {
 
     @Test
     void aCallIsHeldByItsModeAndChangesAreWrittenDown() throws IOException {
-        try (RealRedis server = RealRedis.start("--requirepass", "sesame")) {
+        try (RedisProcess server = RedisProcess.start("--requirepass", "sesame")) {
             environment.put("REDISCLI_AUTH", "sesame");
             String seed = server.address().hostAndPort();
             assertThat(execute("cluster", "call", seed, "CONFIG", "GET", "maxmemory"))
@@ -143,8 +144,8 @@ class ClusterCommandTest {
 
     @Test
     void productionNeedsItsNameAndTheSavedConnectionIsUsed() throws IOException {
-        try (RealRedis server = RealRedis.start()) {
-            NodeAddress dead = NodeAddress.of("127.0.0.1", RealRedis.freePort());
+        try (RedisProcess server = RedisProcess.start()) {
+            NodeAddress dead = NodeAddress.of("127.0.0.1", FreePorts.next(1));
             saveProduction("shop", dead, server.address());
             String[] call = {"cluster", "call", "--connection", "shop", "--operate", "CONFIG", "SET", "maxmemory", "7mb"
             };
@@ -171,7 +172,7 @@ class ClusterCommandTest {
 
     @Test
     void productionNeedsItsNameAlsoWhereAnAddressLeadsThere() throws IOException {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             saveProduction("shop", cluster.server(0).address());
             String target = cluster.send(2, "CLUSTER", "MYID").text().orElseThrow();
             for (int server : new int[] {0, 1}) {
@@ -212,7 +213,7 @@ class ClusterCommandTest {
                 .as("the state is unknown")
                 .isEqualTo(3);
         assertThat(err.toString()).contains("Nothing is listening on 127.0.0.1:1.");
-        try (RealRedis server = RealRedis.start("--requirepass", "sesame")) {
+        try (RedisProcess server = RedisProcess.start("--requirepass", "sesame")) {
             assertThat(execute("cluster", "info", server.address().hostAndPort()))
                     .isEqualTo(1);
             assertThat(err.toString()).contains("asks for a password").contains("--askpass");

@@ -19,8 +19,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -29,6 +27,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +46,7 @@ class ClusterLifeTest {
     private Path folder;
 
     private Commands commands;
-    private final List<RealRedis> servers = new ArrayList<>();
+    private final List<RedisProcess> servers = new ArrayList<>();
     private final ServerGateway admin =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     private final Map<String, NodeReply> imported = new HashMap<>();
@@ -59,7 +60,7 @@ class ClusterLifeTest {
     @AfterEach
     void end() {
         admin.close();
-        servers.forEach(RealRedis::close);
+        servers.forEach(RedisProcess::close);
     }
 
     @Test
@@ -84,7 +85,7 @@ class ClusterLifeTest {
         assertThat(commands.out()).contains("5461 slots", "meets");
         assertThat(topology(0).nodes()).hasSize(1);
         assertThat(execute(with(words, "--yes"))).as(commands.said()).isZero();
-        Eventually.isTrue(
+        Await.until(
                 "the first node has heard of the replicas",
                 () -> topology(0).masters().size() == 3);
         ClusterTopology made = topology(0);
@@ -100,7 +101,7 @@ class ClusterLifeTest {
     }
 
     private void importKeys() throws IOException {
-        RealRedis outside = RealRedis.startAt("127.0.0.1", RealRedis.freePort());
+        RedisProcess outside = RedisProcess.startAt("127.0.0.1", FreePorts.next(1));
         servers.add(outside);
         for (int i = 0; i < NUMBERS; i++) {
             send(outside, "SET", "number:" + i, "" + i);
@@ -178,12 +179,12 @@ class ClusterLifeTest {
     }
 
     private void grow() {
-        RealRedis master = start(HOSTS.get(0));
+        RedisProcess master = start(HOSTS.get(0));
         assertThat(execute("cluster", "add-node", master.address().hostAndPort(), seed, "--rebalance", "--yes"))
                 .as(commands.said())
                 .isZero();
         assertThat(itself(master).slots().size()).isEqualTo(HashSlot.COUNT / 4);
-        RealRedis replica = start(HOSTS.get(1));
+        RedisProcess replica = start(HOSTS.get(1));
         assertThat(execute(
                         "cluster",
                         "add-node",
@@ -207,7 +208,7 @@ class ClusterLifeTest {
         assertWell();
     }
 
-    private void assertThatALimitedUserIsToldBeforeAnythingChanges(RealRedis replica) {
+    private void assertThatALimitedUserIsToldBeforeAnythingChanges(RedisProcess replica) {
         members()
                 .forEach(server -> send(
                         server,
@@ -232,8 +233,8 @@ class ClusterLifeTest {
 
     /** The one that leaves is the master that was promoted just now; its replica finds another master. */
     private void shrink() {
-        RealRedis leaving = servers.get(servers.size() - 1);
-        RealRedis orphan = servers.get(servers.size() - 2);
+        RedisProcess leaving = servers.get(servers.size() - 1);
+        RedisProcess orphan = servers.get(servers.size() - 2);
         String id = itself(leaving).id().value();
         assertThat(execute("cluster", "del-node", seed, id, "--yes"))
                 .as(commands.said())
@@ -243,7 +244,7 @@ class ClusterLifeTest {
         assertThat(itself(orphan).isReplica()).isTrue();
         leaving.close();
         servers.remove(leaving);
-        for (RealRedis member : members()) {
+        for (RedisProcess member : members()) {
             assertThat(send(member, "CLUSTER", "NODES").text().orElseThrow()).doesNotContain(id);
         }
         assertWell();
@@ -253,7 +254,7 @@ class ClusterLifeTest {
     /** While the host is handed over its servers are ended and started again, as for a new version. */
     private void maintain() {
         String host = HOSTS.get(1);
-        List<RealRedis> there = members().stream()
+        List<RedisProcess> there = members().stream()
                 .filter(server -> server.address().host().equals(host))
                 .toList();
         InputStream person = new InputStream() {
@@ -263,8 +264,8 @@ class ClusterLifeTest {
             public int read() {
                 if (asked == 0) {
                     assertThat(there).noneMatch(server -> itself(server).isMaster());
-                    there.forEach(RealRedis::kill);
-                    there.forEach(RealRedis::startAgain);
+                    there.forEach(RedisProcess::kill);
+                    there.forEach(RedisProcess::startAgain);
                 }
                 return asked++ == 0 ? '\n' : -1;
             }
@@ -282,10 +283,10 @@ class ClusterLifeTest {
         assertKeysAreThere();
     }
 
-    private RealRedis start(String host) {
-        RealRedis server = RealRedis.startAt(
+    private RedisProcess start(String host) {
+        RedisProcess server = RedisProcess.startAt(
                 host,
-                RealRedis.freePort(host),
+                FreePorts.next(1),
                 "--cluster-enabled",
                 "yes",
                 "--cluster-node-timeout",
@@ -296,7 +297,7 @@ class ClusterLifeTest {
         return server;
     }
 
-    private List<RealRedis> members() {
+    private List<RedisProcess> members() {
         return servers.stream()
                 .filter(server -> send(server, "CLUSTER", "MYID") instanceof NodeReply.Text)
                 .toList();
@@ -306,11 +307,11 @@ class ClusterLifeTest {
         return view(servers.get(server));
     }
 
-    private ClusterTopology view(RealRedis server) {
+    private ClusterTopology view(RedisProcess server) {
         return ClusterNodesParser.parse(send(server, "CLUSTER", "NODES").text().orElseThrow());
     }
 
-    private ClusterNode itself(RealRedis server) {
+    private ClusterNode itself(RedisProcess server) {
         return view(server).nodes().stream()
                 .filter(node -> node.has(NodeFlag.MYSELF))
                 .findFirst()
@@ -318,7 +319,7 @@ class ClusterLifeTest {
     }
 
     private void assertWell() {
-        Eventually.isTrue(
+        Await.until(
                 () -> "the cluster is well: " + commands.said(),
                 () -> execute(
                                 "cluster",
@@ -334,11 +335,11 @@ class ClusterLifeTest {
     }
 
     private void assertKeysAreThere() {
-        List<RealRedis> masters =
+        List<RedisProcess> masters =
                 members().stream().filter(server -> itself(server).isMaster()).toList();
         imported.forEach((key, dump) -> {
             int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
-            RealRedis owner = masters.stream()
+            RedisProcess owner = masters.stream()
                     .filter(server -> itself(server).slots().contains(slot))
                     .findFirst()
                     .orElseThrow();
@@ -354,11 +355,11 @@ class ClusterLifeTest {
                 .sum();
     }
 
-    private long count(RealRedis server) {
+    private long count(RedisProcess server) {
         return ((NodeReply.Int) send(server, "DBSIZE")).value();
     }
 
-    private NodeReply send(RealRedis server, String name, String... arguments) {
+    private NodeReply send(RedisProcess server, String name, String... arguments) {
         return admin.send(server.address(), NodeCommand.of(name, arguments))
                 .toCompletableFuture()
                 .join();

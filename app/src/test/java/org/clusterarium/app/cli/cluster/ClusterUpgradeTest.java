@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class ClusterUpgradeTest {
     private static final int REPLICA = 1;
     private static final Pattern NOTE_WITHOUT_KEYS = Pattern.compile(" noted .* 0 -\n");
 
-    private final RealCluster cluster = RealCluster.start(
+    private final TestDeployment cluster = TestDeployment.cluster(
             1, 1, "--appendonly", "yes", "--appendfsync", "always", "--cluster-node-timeout", "60000");
 
     @AfterEach
@@ -83,7 +83,7 @@ class ClusterUpgradeTest {
                 () -> {
                     delayCopies("1000");
                     restartEmpty();
-                    Eventually.isTrue("the journal has the empty server", () -> hasNoteWithoutKeys(folder));
+                    Await.until("the journal has the empty server", () -> hasNoteWithoutKeys(folder));
                     acceptAfterTheCopy();
                     return "";
                 },
@@ -108,7 +108,7 @@ class ClusterUpgradeTest {
     }
 
     private void fill() {
-        Eventually.isTrue("the replica follows, and has written its file", () -> {
+        Await.until("the replica follows, and has written its file", () -> {
             String info = cluster.send(REPLICA, "INFO").text().orElse("");
             return info.contains("master_link_status:up")
                     && info.contains("aof_rewrite_in_progress:0")
@@ -117,7 +117,7 @@ class ClusterUpgradeTest {
         for (int i = 0; i < KEYS; i++) {
             cluster.send(MASTER, "SET", "key:" + i, "value");
         }
-        Eventually.isTrue("the replica has all keys", () -> hasAllKeys(REPLICA));
+        Await.until("the replica has all keys", () -> hasAllKeys(REPLICA));
     }
 
     private boolean hasAllKeys(int server) {
@@ -132,7 +132,7 @@ class ClusterUpgradeTest {
     /** The question stays although the replica has its keys again. */
     private String acceptAfterTheCopy() {
         delayCopies("0");
-        Eventually.isTrue("the replica has all keys", () -> hasAllKeys(REPLICA));
+        Await.until("the replica has all keys", () -> hasAllKeys(REPLICA));
         return "yes";
     }
 

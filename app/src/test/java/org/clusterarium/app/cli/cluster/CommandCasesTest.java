@@ -11,11 +11,11 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +29,7 @@ class CommandCasesTest {
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
     @AutoClose
-    private static RealCluster cluster;
+    private static TestDeployment cluster;
 
     private static String seed;
 
@@ -40,7 +40,7 @@ class CommandCasesTest {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.start(2, 0);
+        cluster = TestDeployment.cluster(2, 0);
         seed = cluster.server(0).address().hostAndPort();
     }
 
@@ -49,7 +49,7 @@ class CommandCasesTest {
         ADMIN.close();
     }
 
-    private static void send(RealRedis server, String name, String... arguments) {
+    private static void send(RedisProcess server, String name, String... arguments) {
         NodeReply reply = ADMIN.send(server.address(), NodeCommand.of(name, arguments))
                 .toCompletableFuture()
                 .join();
@@ -131,7 +131,7 @@ class CommandCasesTest {
                 folder.resolve("sentinel.conf"),
                 "sentinel monitor shop " + cluster.server(0).address().host() + " "
                         + cluster.server(0).address().port() + " 1\n");
-        try (RealRedis sentinel = RealRedis.startSentinel(configuration)) {
+        try (RedisProcess sentinel = RedisProcess.startSentinel(configuration)) {
             assertThat(commands.execute("cluster", "info", sentinel.address().hostAndPort()))
                     .isZero();
             assertThat(commands.out()).contains(seed);
@@ -140,7 +140,7 @@ class CommandCasesTest {
 
     @Test
     void keysThatAreThereAlreadyAreLeftOutAndCounted() {
-        try (RealRedis source = RealRedis.start()) {
+        try (RedisProcess source = RedisProcess.start()) {
             send(source, "SET", "a", "1");
             send(source, "SADD", "b", "x", "y", "z");
             String[] take = {

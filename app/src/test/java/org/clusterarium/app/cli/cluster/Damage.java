@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
 
 /** Something done to a healthy cluster that should not have been. */
 record Damage(String name, Consumer<DamagedCluster> maker) {
@@ -201,7 +201,7 @@ record Damage(String name, Consumer<DamagedCluster> maker) {
         add(all, "a ghost: a node came back with another id", sick -> {
             String old = sick.id(REPLICA_OF_B);
             sick.must(REPLICA_OF_B, "CLUSTER", "RESET", "HARD");
-            Eventually.isTrue(
+            Await.until(
                     "the old id has no address",
                     () -> sick.view(A)
                             .node(new NodeId(old))
@@ -224,7 +224,7 @@ record Damage(String name, Consumer<DamagedCluster> maker) {
     }
 
     private static void awaitAllAlive(DamagedCluster sick) {
-        Eventually.isTrue("all nodes are alive in all eyes", () -> {
+        Await.until("all nodes are alive in all eyes", () -> {
             boolean alive = true;
             for (int server = 0; server < sick.servers(); server++) {
                 alive &= sick.cluster
@@ -243,7 +243,7 @@ record Damage(String name, Consumer<DamagedCluster> maker) {
         if (healed.view(REPLICA_OF_B).nodes().size() == 1) {
             NodeAddress contact = healed.cluster.server(A).address();
             healed.must(REPLICA_OF_B, "CLUSTER", "MEET", contact.host(), "" + contact.port());
-            Eventually.isTrue(
+            Await.until(
                     "it knows its master",
                     () -> healed.view(REPLICA_OF_B)
                             .node(new NodeId(healed.id(B)))

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
@@ -18,6 +16,8 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 
 /** Three masters and two replicas of redis-server, with keys, and the means to damage them. Masters are 0, 1 and 2, whatever they own. */
 final class DamagedCluster implements AutoCloseable {
@@ -25,11 +25,11 @@ final class DamagedCluster implements AutoCloseable {
     private static final int TAGS = 150;
     private static final int KEYS_PER_TAG = 4;
 
-    final RealCluster cluster;
+    final TestDeployment cluster;
     private final Map<Integer, Map<String, String>> keys = new TreeMap<>();
     private final List<Integer> used = new ArrayList<>();
 
-    DamagedCluster(RealCluster cluster) {
+    DamagedCluster(TestDeployment cluster) {
         this.cluster = cluster;
         for (int tag = 0; tag < TAGS; tag++) {
             int slot = HashSlot.of(("{" + tag + "}").getBytes(StandardCharsets.UTF_8));
@@ -137,7 +137,7 @@ final class DamagedCluster implements AutoCloseable {
 
     /** Takes slots from all views; word of the old owner may come in between. */
     void unassign(int... slots) {
-        Eventually.isTrue("nobody owns the slots", () -> {
+        Await.until("nobody owns the slots", () -> {
             boolean clean = true;
             for (int round = 0; round < 2; round++) {
                 for (int server = 0; server < servers(); server++) {
@@ -158,7 +158,7 @@ final class DamagedCluster implements AutoCloseable {
     void assertNoKeyIsLost(String after) {
         for (int master = 0; master < MASTERS; master++) {
             int one = master;
-            Eventually.isTrue(
+            Await.until(
                     after + ": all masters serve",
                     () -> text(one, "CLUSTER", "INFO").contains("cluster_state:ok"));
         }

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class DamagedClustersTest {
     void everyDamageIsFoundAsByRedisCliAndRepairedWithoutLosingAKey() {
         List<Damage> damages = Damage.all();
         assertThat(damages).hasSizeGreaterThanOrEqualTo(30);
-        try (DamagedCluster sick = new DamagedCluster(RealCluster.start(DamagedCluster.MASTERS, 2))) {
+        try (DamagedCluster sick = new DamagedCluster(TestDeployment.cluster(DamagedCluster.MASTERS, 2))) {
             damages.forEach(damage -> repair(damage, sick));
         }
     }
@@ -52,7 +52,7 @@ class DamagedClustersTest {
     @Test
     void javaNodesAreRepairedLikeRedisServers() {
         List<Damage> damages = Damage.all();
-        try (DamagedCluster sick = new DamagedCluster(RealCluster.ofJavaNodes(DamagedCluster.MASTERS, 2))) {
+        try (DamagedCluster sick = new DamagedCluster(TestDeployment.clusterOfJavaNodes(DamagedCluster.MASTERS, 2))) {
             for (int i = 0; i < damages.size(); i += EVERY) {
                 repair(damages.get(i), sick);
             }
@@ -117,7 +117,7 @@ class DamagedClustersTest {
     /** Word of a change is still going round when the change is made: both look until they see the same twice. */
     private void assertBothFindTheSame(Damage damage, String seed) {
         StringBuilder seen = new StringBuilder();
-        Eventually.isTrue(() -> "both find the same of: " + damage.name() + seen, () -> {
+        Await.until(() -> "both find the same of: " + damage.name() + seen, () -> {
             RedisCli peer = RedisCli.run("check", seed);
             int exit = commands.execute("cluster", "check", seed, "--json");
             Set<String> ours = complaints();

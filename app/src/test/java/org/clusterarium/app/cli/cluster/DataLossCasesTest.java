@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +22,7 @@ class DataLossCasesTest {
     /** Of the first master. */
     private static final String SLOT = "5";
 
-    private final RealCluster cluster = RealCluster.start(2, 0, "--cluster-node-timeout", "15000");
+    private final TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "15000");
     private final String seed = cluster.addresses().getFirst().hostAndPort();
 
     @TempDir
@@ -63,8 +63,7 @@ class DataLossCasesTest {
     void aBackupFailsIfASlotMovedMeanwhile(boolean comesBack) {
         cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "1000");
         CompletableFuture<Integer> backup = CompletableFuture.supplyAsync(this::backUp, Thread::startVirtualThread);
-        Eventually.isTrue(
-                "a copy is asked for", () -> (ask(0, "INFO") + ask(1, "INFO")).contains("connected_slaves:1"));
+        Await.until("a copy is asked for", () -> (ask(0, "INFO") + ask(1, "INFO")).contains("connected_slaves:1"));
         move(0, 1);
         if (comesBack) {
             move(1, 0);
@@ -82,7 +81,7 @@ class DataLossCasesTest {
         String id = ask(target, "CLUSTER", "MYID");
         ask(target, "CLUSTER", "SETSLOT", SLOT, "IMPORTING", ask(source, "CLUSTER", "MYID"));
         ask(target, "CLUSTER", "SETSLOT", SLOT, "NODE", id);
-        Eventually.isTrue(
+        Await.until(
                 "the source has heard of it",
                 () -> ask(source, "CLUSTER", "NODES")
                         .lines()
@@ -96,7 +95,7 @@ class DataLossCasesTest {
         Files.createDirectories(cluster.server(1).folder().resolve("dump.rdb/in-the-way"));
         ask(1, "CONFIG", "SET", "save", "3600 1");
         ask(1, "BGSAVE");
-        Eventually.isTrue("it has failed", () -> ask(1, "INFO").contains("rdb_last_bgsave_status:err"));
+        Await.until("it has failed", () -> ask(1, "INFO").contains("rdb_last_bgsave_status:err"));
         String target = cluster.addresses().get(1).hostAndPort();
 
         assertThat(commands.execute("cluster", "reshard", seed, "--to", target, "--slot-ranges", SLOT, "--yes"))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +22,10 @@ class EmptiedMasterTest {
     @EnumSource(names = {"REDIS_7", "REDIS_8_6", "VALKEY_9"})
     void allThatItHadMayLeave(TestServer server) {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster = RealCluster.start(server, 3, 0, "--cluster-node-timeout", "5000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0, "--cluster-node-timeout", "5000")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
-            Eventually.isTrue(
+            Await.until(
                     () -> "it follows",
                     () -> cluster.send(2, "INFO", "replication")
                             .text()

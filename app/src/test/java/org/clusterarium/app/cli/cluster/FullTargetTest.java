@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class FullTargetTest {
 
     @Test
     void theWayBackNeedsNoMemoryThere() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 3, 0)) {
             Commands commands = new Commands(folder);
             DamagedCluster filled = new DamagedCluster(cluster);
             String seed = cluster.addresses().get(0).hostAndPort();
@@ -41,7 +41,7 @@ class FullTargetTest {
 
     @Test
     void aTargetThatIsGoneForGoodDoesNotBlockTheClusterForEver() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 3, 0)) {
             Commands commands = new Commands(folder);
             String seed = cluster.addresses().get(0).hostAndPort();
             stopHalfWay(commands, cluster, new DamagedCluster(cluster), seed);
@@ -58,7 +58,7 @@ class FullTargetTest {
     }
 
     /** The target has room when the move begins, and is full before it ends. */
-    private static void stopHalfWay(Commands commands, RealCluster cluster, DamagedCluster filled, String seed) {
+    private static void stopHalfWay(Commands commands, TestDeployment cluster, DamagedCluster filled, String seed) {
         String[] reshard = {
             "cluster",
             "reshard",

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.support.BusyClient;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +32,7 @@ class HotKeysCommandTest {
         commands = new Commands(folder);
     }
 
-    private void find(RealCluster cluster, String... options) throws IOException {
+    private void find(TestDeployment cluster, String... options) throws IOException {
         for (int i = 0; i < 1_000; i++) {
             cluster.send(0, "SET", "{b}" + i, "1");
         }
@@ -49,7 +49,7 @@ class HotKeysCommandTest {
 
     @Test
     void serversMeasureTheTimeOfKeys() throws IOException {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 2, 0)) {
             find(cluster);
 
             assertThat(commands.err()).contains("For 2 s, each server will measure");
@@ -60,7 +60,7 @@ class HotKeysCommandTest {
 
     @Test
     void aReplicaThatServesNoReadsIsNotListed() throws IOException {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_8, 1, 1)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 1)) {
             find(cluster, "--csv");
 
             assertThat(commands.out().lines().filter(line -> line.startsWith(HOT + ",")))
@@ -72,7 +72,7 @@ class HotKeysCommandTest {
 
     @Test
     void whatAnotherUserMeasuresGoesOn() throws IOException {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 1, 0)) {
             cluster.everywhere("HOTKEYS", "START", "METRICS", "1", "CPU");
 
             find(cluster);
@@ -84,7 +84,7 @@ class HotKeysCommandTest {
 
     @Test
     void serversWithAnLfuPolicyKnowHowOftenKeysAreUsed() throws IOException {
-        try (RealCluster cluster = RealCluster.start(2, 0, "--maxmemory-policy", "allkeys-lfu")) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--maxmemory-policy", "allkeys-lfu")) {
             find(cluster);
 
             assertThat(commands.out())
@@ -94,7 +94,7 @@ class HotKeysCommandTest {
 
     @Test
     void othersShowASampleOfTheirCommands() throws IOException {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 1, 1)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 1, 1)) {
             find(cluster, "--csv");
 
             assertThat(commands.err()).contains("Each server will show its next 20,000 commands, for 2 s at most");
@@ -111,7 +111,7 @@ class HotKeysCommandTest {
 
     @Test
     void nothingStartsWithoutConsent() {
-        try (RealCluster cluster = RealCluster.start(1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
             String server = cluster.server(0).address().hostAndPort();
 
             assertThat(commands.execute("cluster", "hotkeys", server)).isEqualTo(1);

@@ -7,11 +7,11 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,8 +23,8 @@ class ImportCommandTest {
     @Test
     void anImportThatMetAKeyGoesOnOverItWithTheLoginOfItsSource() {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster = RealCluster.start(2, 0);
-                RealRedis source = RealRedis.start();
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
+                RedisProcess source = RedisProcess.start();
                 ServerGateway admin =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             String seed = cluster.server(0).address().hostAndPort();
@@ -59,8 +59,8 @@ class ImportCommandTest {
     @Test
     void aClusterOfOneNodeThatDoesNotKnowItsOwnAddressTakesKeys() {
         Commands commands = new Commands(folder);
-        try (RealRedis alone = RealRedis.start("--cluster-enabled", "yes");
-                RealRedis source = RealRedis.start();
+        try (RedisProcess alone = RedisProcess.start("--cluster-enabled", "yes");
+                RedisProcess source = RedisProcess.start();
                 ServerGateway admin =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             admin.send(alone.address(), NodeCommand.of("CLUSTER", "ADDSLOTSRANGE", "0", "16383"))

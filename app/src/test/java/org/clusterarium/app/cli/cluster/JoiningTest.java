@@ -16,9 +16,6 @@ import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.OperationRun;
 import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -27,6 +24,10 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +112,7 @@ class JoiningTest {
 
     @Test
     void aNewMasterHasTheFunctionsOfTheOthers() {
-        RealCluster cluster = cluster();
+        TestDeployment cluster = cluster();
         for (NodeAddress node : cluster.addresses()) {
             assertThat(send(node, "FUNCTION", "LOAD", LIBRARY)).isEqualTo(NodeReply.Text.of("shop"));
         }
@@ -160,7 +161,7 @@ class JoiningTest {
 
     @Test
     void aMasterThatCouldNotFollowItsSuccessorIsNotReplaced() {
-        RealCluster cluster = RealCluster.start(1, 1);
+        TestDeployment cluster = TestDeployment.cluster(1, 1);
         started.add(cluster);
         String seed = cluster.addresses().get(0).hostAndPort();
         // servers without a password refuse AUTH
@@ -181,7 +182,7 @@ class JoiningTest {
                 "CLUSTER",
                 "ADDSLOTS",
                 Long.toString(((NodeReply.Int) send(node, "CLUSTER", "KEYSLOT", key)).value()));
-        Eventually.isTrue("it takes writes", () -> send(node, "SET", key, key).isOk());
+        Await.until("it takes writes", () -> send(node, "SET", key, key).isOk());
         return node;
     }
 
@@ -206,8 +207,8 @@ class JoiningTest {
                 .isZero();
     }
 
-    private RealCluster cluster() {
-        RealCluster cluster = RealCluster.start(2, 0);
+    private TestDeployment cluster() {
+        TestDeployment cluster = TestDeployment.cluster(2, 0);
         started.add(cluster);
         return cluster;
     }
@@ -219,7 +220,7 @@ class JoiningTest {
     private NodeAddress freshAt(String host, String... options) {
         List<String> all = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-node-timeout", "3000"));
         all.addAll(List.of(options));
-        RealRedis server = RealRedis.startAt(host, RealRedis.freePort(host), all.toArray(String[]::new));
+        RedisProcess server = RedisProcess.startAt(host, FreePorts.next(1), all.toArray(String[]::new));
         started.add(server);
         return server.address();
     }

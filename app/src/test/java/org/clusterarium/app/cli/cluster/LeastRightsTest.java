@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,14 +49,14 @@ class LeastRightsTest {
         commands.set("REDISCLI_AUTH", "pw");
     }
 
-    private static void allow(RealCluster cluster, List<String> rules) {
+    private static void allow(TestDeployment cluster, List<String> rules) {
         List<String> words = new ArrayList<>(List.of("SETUSER", "ann"));
         words.addAll(rules);
         cluster.everywhere("ACL", words.toArray(String[]::new));
     }
 
     /** Returns what had to be granted: one line, and it is enough. */
-    private String complete(RealCluster cluster, String... words) {
+    private String complete(TestDeployment cluster, String... words) {
         allow(cluster, LOOKING);
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--user", "ann", "--yes"));
@@ -78,7 +78,7 @@ class LeastRightsTest {
     }
 
     /** Owners, marks and roles as each node sees its own. */
-    private static List<String> views(RealCluster cluster) {
+    private static List<String> views(TestDeployment cluster) {
         List<String> views = new ArrayList<>();
         for (int i = 0; i < cluster.addresses().size(); i++) {
             cluster.send(i, "CLUSTER", "NODES")
@@ -95,7 +95,7 @@ class LeastRightsTest {
     /** All is well only if one could look. */
     @Test
     void whoMayNotCountKeysIsToldSo() {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             DamagedCluster filled = new DamagedCluster(cluster);
             assertThat(filled.id(0)).isNotEmpty();
             allow(cluster, LOOKING);
@@ -121,10 +121,10 @@ class LeastRightsTest {
     @Test
     void slotsMoveAndMastersChangeWithWhatIsAskedFor() {
         String[] known = {"--user", "ann", "on", ">pw", "~*", "+@all"};
-        try (RealCluster cluster = RealCluster.start(3, 1);
-                RealRedis outside = RealRedis.start(known);
-                RealRedis newcomer =
-                        RealRedis.start(Stream.concat(Stream.of("--cluster-enabled", "yes"), Stream.of(known))
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
+                RedisProcess outside = RedisProcess.start(known);
+                RedisProcess newcomer =
+                        RedisProcess.start(Stream.concat(Stream.of("--cluster-enabled", "yes"), Stream.of(known))
                                 .toArray(String[]::new))) {
             DamagedCluster filled = new DamagedCluster(cluster);
             String seed = cluster.addresses().get(0).hostAndPort();
@@ -170,7 +170,7 @@ class LeastRightsTest {
 
     @Test
     void whoMayNotAskTheAclIsStoppedBeforeAnySlotIsOpened() {
-        try (RealCluster cluster = RealCluster.start(2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             cluster.everywhere("ACL", "SETUSER", "ann", "reset", "on", ">pw", "~*", "+@read", "+cluster", "+info");
             List<String> before = views(cluster);
             String seed = cluster.addresses().get(0).hostAndPort();
@@ -186,7 +186,7 @@ class LeastRightsTest {
     @Test
     void damagesAreRepairedWithWhatIsAskedFor() {
         List<Damage> damages = Damage.all();
-        try (DamagedCluster sick = new DamagedCluster(RealCluster.start(DamagedCluster.MASTERS, 2))) {
+        try (DamagedCluster sick = new DamagedCluster(TestDeployment.cluster(DamagedCluster.MASTERS, 2))) {
             damages.get(0).maker().accept(sick);
             allow(sick.cluster, LOOKING);
             sick.cluster.everywhere("ACL", "SETUSER", "ann", "-cluster|countkeysinslot");

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,7 @@ class LeavingMasterTest {
             value = TestServer.class,
             names = {"REDIS_7", "REDIS_8", "VALKEY_9"})
     void clientsWithAnOldSlotMapAreToldTheNewOwners(TestServer server) {
-        try (RealCluster cluster = RealCluster.start(server, 4, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 4, 0)) {
             AtomicBoolean ends = new AtomicBoolean();
             Client client = new Client(cluster);
             CompletableFuture<Void> work = CompletableFuture.runAsync(() -> {
@@ -57,13 +57,13 @@ class LeavingMasterTest {
 
     /** Asks the owner that it knows of each slot, and believes MOVED. */
     private static final class Client {
-        private final RealCluster cluster;
+        private final TestDeployment cluster;
         private final List<NodeAddress> servers;
         private final Map<Integer, Integer> owners = new HashMap<>();
         private final Map<String, Integer> errors = new HashMap<>();
         private int moved;
 
-        Client(RealCluster cluster) {
+        Client(TestDeployment cluster) {
             this.cluster = cluster;
             servers = cluster.addresses();
         }

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,24 +36,24 @@ class LossAtTargetTest {
         commands = new Commands(folder);
     }
 
-    private static String address(RealCluster cluster, int server) {
+    private static String address(TestDeployment cluster, int server) {
         return cluster.addresses().get(server).hostAndPort();
     }
 
-    private int reshard(RealCluster cluster, String options) {
+    private int reshard(TestDeployment cluster, String options) {
         return commands.execute(
                 ("cluster reshard " + address(cluster, 0) + " --to " + address(cluster, 1) + " --yes " + options)
                         .split(" "));
     }
 
-    private static void limitTarget(RealCluster cluster, long roomBytes) {
+    private static void limitTarget(TestDeployment cluster, long roomBytes) {
         long used = InfoReply.of(cluster.send(1, "INFO")).number("used_memory").orElseThrow();
         cluster.send(
                 1, "CONFIG", "SET", "maxmemory", Long.toString(used + roomBytes), "maxmemory-policy", "allkeys-lru");
     }
 
     /** The sets fit as they are at the source. The target stores them as hash tables, which are many times larger. */
-    private static void fillWithSetsThatGrow(RealCluster cluster) {
+    private static void fillWithSetsThatGrow(TestDeployment cluster) {
         for (String tag : TAGS) {
             for (int i = 0; i < KEYS_PER_SLOT; i++) {
                 cluster.send(
@@ -72,7 +72,7 @@ class LossAtTargetTest {
     @ParameterizedTest
     @CsvSource({"REDIS_7", "REDIS_8_8", "VALKEY_9"})
     void aMoveStopsAfterThePartInWhichItsTargetEvictsKeys(TestServer server) {
-        try (RealCluster cluster = RealCluster.start(server, 3, 0, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0, "--cluster-node-timeout", "15000")) {
             fillWithSetsThatGrow(cluster);
 
             assertThat(reshard(cluster, "--slot-ranges 0-9"))
@@ -86,7 +86,7 @@ class LossAtTargetTest {
 
     @Test
     void aMoveGoesOnIfEvictionsAreAccepted() {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
             fillWithSetsThatGrow(cluster);
             // a move also stops if all keys of its sample are gone, so only the last keys may be too many
             limitTarget(cluster, 5_000_000);
@@ -106,7 +106,7 @@ class LossAtTargetTest {
     /** The plan estimates from all memory that the source uses. */
     @Test
     void aPlanThatPredictsEvictionsNeedsItsOwnOption() {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             cluster.send(0, "SET", TAGS[0], "value");
             limitTarget(cluster, 500_000);
 
@@ -120,21 +120,20 @@ class LossAtTargetTest {
     }
 
     /** Server 3 is the replica of the first master. */
-    private static RealCluster withReplicaThatRefusesKeys() {
-        RealCluster cluster = RealCluster.start(3, 1, "--cluster-node-timeout", "15000");
+    private static TestDeployment withReplicaThatRefusesKeys() {
+        TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000");
         cluster.server(3).kill();
         cluster.server(3)
                 .startAgainWith(
                         "--rename-command", "RESTORE", "PUT", "--rename-command", "RESTORE-ASKING", "PUT-ASKING");
-        Eventually.isTrue(
-                "the replica follows", () -> cluster.send(3, "INFO").exact().contains("master_link_status:up"));
+        Await.until("the replica follows", () -> cluster.send(3, "INFO").exact().contains("master_link_status:up"));
         return cluster;
     }
 
     @Test
     void anImportStopsAfterThePartThatAReplicaRefuses() throws Exception {
-        try (RealCluster cluster = withReplicaThatRefusesKeys();
-                RealRedis source = RealRedis.start("--enable-debug-command", "yes");
+        try (TestDeployment cluster = withReplicaThatRefusesKeys();
+                RedisProcess source = RedisProcess.start("--enable-debug-command", "yes");
                 OperatorConnection connection = new OperatorConnection(source.address())) {
             connection.call(NodeCommand.of("DEBUG", "POPULATE", "5000"));
 
@@ -156,7 +155,7 @@ class LossAtTargetTest {
 
     @Test
     void aRestoreFailsIfAReplicaRefusesItsKeys() {
-        try (RealCluster cluster = withReplicaThatRefusesKeys()) {
+        try (TestDeployment cluster = withReplicaThatRefusesKeys()) {
             String backup = folder.resolve("backup").toString();
             cluster.send(0, "HSET", TAGS[0], "field", "value");
             assertThat(commands.execute("cluster", "backup", address(cluster, 0), backup))

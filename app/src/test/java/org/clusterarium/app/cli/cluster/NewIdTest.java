@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +21,7 @@ class NewIdTest {
 
     @Test
     void maintenanceStopsUntilTheNodeHasJoinedAgainAndThenGoesOn() {
-        try (RealCluster cluster = RealCluster.start(3, 3)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3)) {
             Commands commands = new Commands(folder);
             String seed = cluster.addresses().get(0).hostAndPort();
             Operator careless = new Operator(commands::err, question -> {
@@ -34,7 +34,7 @@ class NewIdTest {
             assertThat(careless.questions()).singleElement().asString().contains(lost);
             assertThat(commands.said()).contains(lost + " came back with a new id", "cluster add-node --replica");
 
-            Eventually.isTrue(
+            Await.until(
                     "the others have seen the new id at that address",
                     () -> IntStream.of(0, 1, 2, 4, 5)
                             .allMatch(node -> cluster.send(node, "CLUSTER", "NODES")
@@ -53,7 +53,7 @@ class NewIdTest {
         }
     }
 
-    private static void forget(RealRedis node) {
+    private static void forget(RedisProcess node) {
         node.kill();
         try {
             Files.delete(node.folder().resolve("nodes.conf"));

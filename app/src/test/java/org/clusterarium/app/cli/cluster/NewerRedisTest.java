@@ -9,10 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +37,8 @@ class NewerRedisTest {
     /** As in the middle of an upgrade: an older server cannot read keys of a newer one. */
     @Test
     void slotsMoveToTheNewerServerAndNotBack() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 2, 0);
-                RealRedis newer = RealRedis.start(
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 2, 0);
+                RedisProcess newer = RedisProcess.start(
                         TestServer.REDIS_8_6, "--cluster-enabled", "yes", "--cluster-node-timeout", "1000")) {
             fill(cluster);
             String older = cluster.addresses().get(0).hostAndPort();
@@ -57,7 +57,7 @@ class NewerRedisTest {
     @Test
     void theFilesOfABackupHoldAllKeys() throws IOException {
         Path backup = folder.resolve("backup");
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 2, 0)) {
             fill(cluster);
             succeed("cluster", "backup", cluster.addresses().get(0).hostAndPort(), backup.toString(), "--yes");
         }
@@ -75,17 +75,17 @@ class NewerRedisTest {
 
     /** A server that starts from that file counts them. */
     private long keysOf(Path file) throws IOException {
-        try (RealCluster reader = RealCluster.start(TestServer.REDIS_8_6, 1, 0)) {
-            RealRedis server = reader.server(0);
+        try (TestDeployment reader = TestDeployment.cluster(TestServer.REDIS_8_6, 1, 0)) {
+            RedisProcess server = reader.server(0);
             server.kill();
             Files.copy(file, server.folder().resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
             server.startAgain();
-            Eventually.isTrue("it answers", () -> reader.send(0, "DBSIZE") instanceof NodeReply.Int);
+            Await.until("it answers", () -> reader.send(0, "DBSIZE") instanceof NodeReply.Int);
             return ((NodeReply.Int) reader.send(0, "DBSIZE")).value();
         }
     }
 
-    private static void fill(RealCluster cluster) {
+    private static void fill(TestDeployment cluster) {
         for (int i = 0; i < KEYS; i++) {
             for (int master = 0; master < 2; master++) {
                 cluster.send(master, "SET", "key:" + i, "value");

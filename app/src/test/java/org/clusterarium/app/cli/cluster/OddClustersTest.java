@@ -13,13 +13,13 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,10 +43,10 @@ class OddClustersTest {
 
     @Test
     void nodesThatLostAnotherMeetItAgainAndSlotsOfALostMasterGetANewOwner() throws IOException {
-        try (RealCluster cluster = RealCluster.start(4, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(4, 0)) {
             String seed = name(cluster, 0);
             swapAddresses(cluster.server(2), cluster.server(3));
-            Eventually.isTrue(
+            Await.until(
                     "they have lost each other",
                     () -> nodes(cluster, 2).contains("noaddr")
                             && nodes(cluster, 3).contains("noaddr"));
@@ -58,7 +58,7 @@ class OddClustersTest {
             succeed("cluster", "check", seed, "--accept", "MasterWithoutReplica");
 
             replaceByEmptyServer(cluster.server(3));
-            Eventually.isTrue(
+            Await.until(
                     "the old master has no address",
                     () -> nodes(cluster, 0).contains("noaddr")
                             && nodes(cluster, 1).contains("noaddr")
@@ -77,7 +77,7 @@ class OddClustersTest {
 
     @Test
     void aDeadReplicaIsInNobodysWayAndReplicasTakeOverFromALostMajority() {
-        try (RealCluster cluster = RealCluster.start(3, 4)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 4)) {
             String seed = name(cluster, 2);
             for (int i = 0; i < KEYS; i++) {
                 write(cluster, "key:" + i);
@@ -85,7 +85,7 @@ class OddClustersTest {
             deleteCopies(cluster, seed);
 
             cluster.server(6).kill();
-            Eventually.isTrue("the replica has failed", () -> nodes(cluster, 2).contains("slave,fail "));
+            Await.until("the replica has failed", () -> nodes(cluster, 2).contains("slave,fail "));
             assertThat(commands.execute("cluster", "check", seed)).isEqualTo(4);
             succeed("cluster", "reshard", seed, "--to", seed, "--slots", "5", "--yes");
             assertThat(commands.execute("cluster", "fix", seed, "--yes")).isEqualTo(1);
@@ -95,7 +95,7 @@ class OddClustersTest {
 
             cluster.server(0).kill();
             cluster.server(1).kill();
-            Eventually.isTrue("the third master knows", () -> nodes(cluster, 2).split("master,fail", -1).length == 3);
+            Await.until("the third master knows", () -> nodes(cluster, 2).split("master,fail", -1).length == 3);
             assertThat(commands.execute("cluster", "check", seed)).isEqualTo(1);
             assertThat(commands.out()).contains("Too many of 3 masters", "--takeover");
             commands.execute("cluster", "fix", seed, "--takeover", "--yes");
@@ -111,10 +111,10 @@ class OddClustersTest {
     /** The replica takes over by hand only, and one of the two masters that could vote for it does not know it. */
     @Test
     void whatCanBeRepairedIsRepairedBesideADeadMaster() {
-        try (RealCluster cluster = RealCluster.start(3, 1, "--cluster-replica-no-failover", "yes")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-replica-no-failover", "yes")) {
             String seed = name(cluster, 2);
             cluster.server(0).kill();
-            Eventually.isTrue(
+            Await.until(
                     "the master has failed",
                     () -> nodes(cluster, 1).contains("master,fail,nofailover")
                             && nodes(cluster, 2).contains("master,fail,nofailover"));
@@ -136,7 +136,7 @@ class OddClustersTest {
     }
 
     /** Keys that only the wrong node has, or with a value of their own, are kept until a person has decided about each kind. */
-    private void deleteCopies(RealCluster cluster, String seed) {
+    private void deleteCopies(TestDeployment cluster, String seed) {
         String owner = text(cluster.send(0, "CLUSTER", "MYID"));
         int slot = 7;
         String both = "{" + tag(cluster, slot) + "}both";
@@ -169,7 +169,7 @@ class OddClustersTest {
     }
 
     /** Some word whose hash slot this is. */
-    private static String tag(RealCluster cluster, int slot) {
+    private static String tag(TestDeployment cluster, int slot) {
         for (int i = 0; ; i++) {
             if (cluster.send(0, "CLUSTER", "KEYSLOT", "t" + i).equals(new NodeReply.Int(slot))) {
                 return "t" + i;
@@ -180,13 +180,13 @@ class OddClustersTest {
     /** Since Valkey 8 masters pass SETSLOT on, so that their replicas know of open slots too. */
     @Test
     void noReplicaCopiesEverythingAgainForAnOpenSlot() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 3, 3)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 3, 3)) {
             String first = text(cluster.send(0, "CLUSTER", "MYID"));
             String second = text(cluster.send(1, "CLUSTER", "MYID"));
             cluster.send(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", first);
             cluster.send(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", second);
             cluster.send(2, "CLUSTER", "SETSLOT", "101", "IMPORTING", first);
-            Eventually.isTrue(
+            Await.until(
                     "the replicas have heard of it",
                     () -> nodes(cluster, 3).contains("[100")
                             && nodes(cluster, 5).contains("[101"));
@@ -194,7 +194,7 @@ class OddClustersTest {
             succeed("cluster", "fix", name(cluster, 0), "--yes");
             for (int i = 0; i < 6; i++) {
                 int server = i;
-                Eventually.isTrue(
+                Await.until(
                         "no slot is open at " + server,
                         () -> !nodes(cluster, server).contains("[10"));
             }
@@ -204,7 +204,7 @@ class OddClustersTest {
     }
 
     /** How many full synchronisations masters have given. */
-    private static long copies(RealCluster cluster) {
+    private static long copies(TestDeployment cluster) {
         long copies = 0;
         for (int i = 0; i < 6; i++) {
             copies += InfoReply.parse(text(cluster.send(i, "INFO", "stats")))
@@ -217,15 +217,15 @@ class OddClustersTest {
     /** Valkey 8 follows Valkey 9, but does not understand fields of hashes that expire. */
     @Test
     void aReplicaThatLosesWritesWhileItsLinkIsUpIsNamed() {
-        try (RealRedis master = RealRedis.start(TestServer.VALKEY_9);
-                RealRedis replica = RealRedis.start(
+        try (RedisProcess master = RedisProcess.start(TestServer.VALKEY_9);
+                RedisProcess replica = RedisProcess.start(
                         TestServer.VALKEY_8,
                         "--replicaof",
                         "127.0.0.1 " + master.address().port());
                 ServerGateway admin =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             String seed = master.address().hostAndPort();
-            Eventually.isTrue(
+            Await.until(
                     "the replica follows",
                     () -> commands.execute(
                                     "cluster",
@@ -244,7 +244,7 @@ class OddClustersTest {
             admin.send(master.address(), NodeCommand.of("HEXPIRE", "hash", "1000", "FIELDS", "1", "field"))
                     .toCompletableFuture()
                     .join();
-            Eventually.isTrue("the check sees it", () -> {
+            Await.until("the check sees it", () -> {
                 commands.execute("cluster", "check", seed);
                 return commands.out()
                         .contains("Replica " + replica.address().hostAndPort() + " answered 1 commands of its master");
@@ -254,8 +254,8 @@ class OddClustersTest {
 
     @Test
     void rolesAreNotChangedBehindASentinelsBack() throws IOException {
-        try (RealRedis master = RealRedis.start();
-                RealRedis replica = RealRedis.start(
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess replica = RedisProcess.start(
                         "--replicaof", "127.0.0.1 " + master.address().port());
                 Socket sentinel =
                         new Socket(master.address().host(), master.address().port())) {
@@ -264,7 +264,7 @@ class OddClustersTest {
                             .getBytes(StandardCharsets.US_ASCII));
             assertThat(sentinel.getInputStream().readNBytes(20)).isNotEmpty();
             String seed = master.address().hostAndPort();
-            Eventually.isTrue(
+            Await.until(
                     () -> "the replica follows: " + commands.said(),
                     () -> commands.execute("cluster", "check", seed, "--accept", "SentinelSilent") == 0);
             assertThat(commands.execute(
@@ -278,13 +278,13 @@ class OddClustersTest {
         assertThat(commands.execute(words)).as(commands.said()).isZero();
     }
 
-    private static void write(RealCluster cluster, String key) {
+    private static void write(TestDeployment cluster, String key) {
         for (int master = 0; master < 3; master++) {
             cluster.send(master, "SET", key, "value");
         }
     }
 
-    private static void swapAddresses(RealRedis one, RealRedis other) throws IOException {
+    private static void swapAddresses(RedisProcess one, RedisProcess other) throws IOException {
         one.kill();
         other.kill();
         Path own = one.folder().resolve("nodes.conf");
@@ -297,17 +297,17 @@ class OddClustersTest {
         other.startAgain();
     }
 
-    private static void replaceByEmptyServer(RealRedis server) throws IOException {
+    private static void replaceByEmptyServer(RedisProcess server) throws IOException {
         server.kill();
         Files.delete(server.folder().resolve("nodes.conf"));
         server.startAgain();
     }
 
-    private static String name(RealCluster cluster, int server) {
+    private static String name(TestDeployment cluster, int server) {
         return cluster.server(server).address().hostAndPort();
     }
 
-    private static String nodes(RealCluster cluster, int server) {
+    private static String nodes(TestDeployment cluster, int server) {
         return cluster.send(server, "CLUSTER", "NODES").text().orElse("");
     }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.clusterarium.app.support.Eventually;
+import org.clusterarium.testservers.Await;
 
 /** A person at the terminal: reads each question, works on servers, and types a line. */
 final class Operator extends InputStream {
@@ -37,7 +37,7 @@ final class Operator extends InputStream {
     public int read() {
         if (next == line.length) {
             try {
-                Eventually.isTrue("a question is asked", () -> asked().size() > questions.size());
+                Await.until("a question is asked", () -> asked().size() > questions.size());
             } catch (AssertionError nobodyAsks) {
                 return -1;
             }

@@ -22,8 +22,7 @@ import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.HiddenServers;
+import org.clusterarium.app.support.ServersBehindProxies;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -41,6 +40,7 @@ import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +62,7 @@ class OtherNetworkTest {
     @Test
     void slotsWithTheirKeysMoveThroughTheAddressMapThatIsProposed() {
         Commands commands = new Commands(folder);
-        try (HiddenServers servers = HiddenServers.start(folder, 4)) {
+        try (ServersBehindProxies servers = ServersBehindProxies.start(folder, 4)) {
             String seed = servers.published(0).hostAndPort();
             must(
                     commands,
@@ -75,8 +75,9 @@ class OtherNetworkTest {
             must(commands, "reshard", seed, "--yes", "--slots", "1000", "--from", seed, "--to", id(servers, 1));
             assertThat(commands.out()).contains("[OK] 1000 slots");
             assertThat(commands.err())
-                    .contains("--address-map " + HiddenServers.announced(2).hostAndPort() + "="
-                            + servers.published(2).hostAndPort());
+                    .contains(
+                            "--address-map " + ServersBehindProxies.announced(2).hostAndPort() + "="
+                                    + servers.published(2).hostAndPort());
 
             asTheWindow(servers);
 
@@ -84,7 +85,7 @@ class OtherNetworkTest {
             admin(servers.published(1), "CLUSTER", "SETSLOT", "6000", "MIGRATING", id(servers, 2));
             assertThat(commands.execute("cluster", "check", seed)).isEqualTo(4);
             must(commands, "fix", seed, "--yes");
-            Eventually.isTrue(
+            Await.until(
                     commands::said,
                     () -> commands.execute("cluster", "check", seed, "--accept", "MasterWithoutReplica") == 0);
             assertThat(commands.out()).contains("[OK] " + KEYS + " keys in 3 masters.");
@@ -94,7 +95,7 @@ class OtherNetworkTest {
     }
 
     /** Connects through the proposal of the trial, moves slots back, and lets the fourth server follow the first. */
-    private void asTheWindow(HiddenServers servers) {
+    private void asTheWindow(ServersBehindProxies servers) {
         ConnectionSettings settings = ConnectionSettings.to("containers", List.of(servers.published(0)));
         settings = settings.withAddressMap(ConnectionTester.test(
                         settings, SecretSupplier.NONE, Optional.empty(), Tunnel.NONE, ExchangeListener.NONE)
@@ -120,19 +121,19 @@ class OtherNetworkTest {
                             new ReshardRequest.Number(first, 1_000, List.of(new NodeId(id(servers, 1))))));
             EmptyNode newcomer = done(operations.inspection().candidate(servers.published(3)));
             assertThat(newcomer.address().hostAndPort())
-                    .isEqualTo(HiddenServers.announced(3).hostAndPort());
+                    .isEqualTo(ServersBehindProxies.announced(3).hostAndPort());
             run(operations, AddNodePlanner.asReplica(picture(operations), newcomer, Optional.of(first)));
-            Eventually.isTrue(
+            Await.until(
                     "the newcomer is watched too",
                     () -> session.latest().nodes().containsKey(newcomer.id())
                             && session.latest().nodes().get(newcomer.id()).reachable());
         }
     }
 
-    private void fill(HiddenServers servers) {
+    private void fill(ServersBehindProxies servers) {
         for (int server = 0; server < 3; server++) {
             NodeAddress address = servers.published(server);
-            Eventually.isTrue(
+            Await.until(
                     "all serve",
                     () -> admin(address, "CLUSTER", "INFO").text().orElse("").contains("cluster_state:ok"));
         }
@@ -158,7 +159,7 @@ class OtherNetworkTest {
 
     private static void run(Operations operations, Plan plan) {
         done(operations.start(plan, OperationPace.FULL));
-        Eventually.isTrue(() -> "the operation is done: " + operations.current(), () -> {
+        Await.until(() -> "the operation is done: " + operations.current(), () -> {
             OperationProgress now = operations.current().orElseThrow();
             assertThat(now.problem()).isEmpty();
             return now.state().phase() == OperationPhase.DONE;
@@ -169,7 +170,7 @@ class OtherNetworkTest {
         return done(operations.inspection().survey(Set.of(Measure.KEYS))).picture();
     }
 
-    private String id(HiddenServers servers, int server) {
+    private String id(ServersBehindProxies servers, int server) {
         return admin(servers.published(server), "CLUSTER", "MYID").text().orElseThrow();
     }
 

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class PreviewLoadTest {
             value = TestServer.class,
             names = {"REDIS_7", "VALKEY_9"})
     void onlyTheSlotsThatMoveAreLookedAt(TestServer server) {
-        try (RealCluster cluster = RealCluster.start(server, 3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0)) {
             for (int master = 0; master < 3; master++) {
                 assertThat(cluster.send(master, "EVAL", FILL, "0")).isEqualTo(new NodeReply.Int(1));
             }
@@ -58,7 +58,7 @@ class PreviewLoadTest {
         }
     }
 
-    private static Map<String, Long> calls(RealCluster cluster, int server) {
+    private static Map<String, Long> calls(TestDeployment cluster, int server) {
         return cluster.send(server, "INFO", "commandstats")
                 .text()
                 .orElseThrow()

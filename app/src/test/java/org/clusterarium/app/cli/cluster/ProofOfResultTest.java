@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.LyingProxy;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,7 +88,7 @@ class ProofOfResultTest {
     @ParameterizedTest
     @CsvSource({"REDIS_7", "REDIS_8_6", "VALKEY_9"})
     void aMoveSaysWhatItHasCheckedAndLeavesNoTestKey(TestServer server) throws Exception {
-        try (RealCluster cluster = RealCluster.start(server, 3, 3)) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3)) {
             List<NodeAddress> servers = cluster.addresses();
             fill(servers.get(0));
 
@@ -114,7 +114,7 @@ class ProofOfResultTest {
         "REDIS_7, CLUSTER RESET, cluster remove-node {0} {3}"
     })
     void aDroppedCommandOfAClusterIsNoticed(TestServer server, String dropped, String line) throws Exception {
-        try (RealCluster cluster = RealCluster.start(server, 3, line.contains("{3}") ? 1 : 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, line.contains("{3}") ? 1 : 0)) {
             fill(cluster.addresses().get(0));
 
             assertNotOkIfDropped(dropped, line, cluster.addresses());
@@ -123,7 +123,7 @@ class ProofOfResultTest {
 
     @Test
     void aSettingThatStopsWritesNeedsItsOwnOptionAndAFailedRewriteIsTold() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             List<NodeAddress> servers = cluster.addresses();
 
             assertThat(run("cluster set-config {0} maxmemory=1mb", servers, List.of()))
@@ -149,13 +149,13 @@ class ProofOfResultTest {
     /** The preview does not know that the disk refuses snapshots. */
     @Test
     void aValueThatHarmsTheFirstMasterIsUndoneAndReachesNoOther() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--stop-writes-on-bgsave-error", "yes")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--stop-writes-on-bgsave-error", "yes")) {
             for (int i = 0; i < 3; i++) {
                 int server = i;
                 Files.createDirectories(
                         cluster.server(server).folder().resolve("dump.rdb").resolve("in-the-way"));
                 cluster.send(server, "BGSAVE");
-                Eventually.isTrue(
+                Await.until(
                         "the snapshot has failed",
                         () -> cluster.send(server, "INFO").exact().contains("rdb_last_bgsave_status:err"));
             }
@@ -179,8 +179,9 @@ class ProofOfResultTest {
 
     @Test
     void anImportThatWouldEvictKeysNeedsItsOwnOption() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
-                RealRedis source = RealRedis.start()) {
+        try (TestDeployment cluster =
+                        TestDeployment.cluster(3, 0, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
+                RedisProcess source = RedisProcess.start()) {
             send(source.address(), "SETRANGE large 20000000 x");
             List<NodeAddress> servers = List.of(cluster.addresses().getFirst(), source.address());
 
@@ -194,13 +195,13 @@ class ProofOfResultTest {
     /** The limit falls after the import has checked the room. */
     @Test
     void anImportStopsWhenAMasterEvictsKeys() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--maxmemory-policy", "allkeys-lru");
-                RealRedis source = RealRedis.start("--enable-debug-command", "yes")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--maxmemory-policy", "allkeys-lru");
+                RedisProcess source = RedisProcess.start("--enable-debug-command", "yes")) {
             send(source.address(), "DEBUG POPULATE 5000");
             List<NodeAddress> servers = List.of(cluster.addresses().getFirst(), source.address());
             CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
                     () -> run("cluster import {0} --from {1} --throttle 200", servers, List.of()));
-            Eventually.isTrue(
+            Await.until(
                     "keys have arrived",
                     () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 0);
             cluster.send(1, "CONFIG", "SET", "maxmemory", "3mb");
@@ -219,8 +220,8 @@ class ProofOfResultTest {
 
     @Test
     void aDroppedImportIsNoticed() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0);
-                RealRedis source = RealRedis.start()) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RedisProcess source = RedisProcess.start()) {
             fill(source.address());
             List<NodeAddress> servers = new ArrayList<>(cluster.addresses());
             servers.add(source.address());
@@ -236,11 +237,11 @@ class ProofOfResultTest {
         "SENTINEL RESET, sentinel reset {0}"
     })
     void aDroppedCommandOfASentinelIsNoticed(String dropped, String line) throws Exception {
-        try (RealRedis master = RealRedis.start();
-                RealRedis sentinel = RealRedis.startSentinel(Files.writeString(
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess sentinel = RedisProcess.startSentinel(Files.writeString(
                         folder.resolve("sentinel.conf"),
                         "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n"))) {
-            Eventually.isTrue("the Sentinel has watched for a while", () -> age(sentinel.address()) > 2_000);
+            Await.until("the Sentinel has watched for a while", () -> age(sentinel.address()) > 2_000);
 
             assertNotOkIfDropped(dropped, line, List.of(sentinel.address()));
         }
@@ -259,8 +260,8 @@ class ProofOfResultTest {
 
     @Test
     void aTargetWithoutRestoreIsFoundBeforeAKeyMoves() throws Exception {
-        try (RealCluster cluster =
-                RealCluster.start(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT")) {
             fill(cluster.addresses().get(0));
 
             assertThat(reshard(cluster.addresses(), List.of())).isOne();
@@ -272,12 +273,12 @@ class ProofOfResultTest {
 
     @Test
     void aRollBackBringsKeysHomeFromASlotThatCannotBeCompleted() throws Exception {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
             List<NodeAddress> servers = cluster.addresses();
             IntStream.range(0, 1_000).forEach(i -> cluster.send(0, "SET", TAGS.getFirst() + i, "value"));
             CompletableFuture<Integer> move =
                     CompletableFuture.supplyAsync(() -> reshard(servers, List.of("--throttle", "50")));
-            Eventually.isTrue(
+            Await.until(
                     "keys have arrived",
                     () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 1);
             cluster.send(1, "CONFIG", "SET", "maxmemory", "1");
@@ -294,14 +295,14 @@ class ProofOfResultTest {
 
     @Test
     void aFailoverToAReplicaThatLacksKeysNeedsItsOwnOption() throws Exception {
-        try (RealCluster cluster =
-                RealCluster.start(3, 1, "--cluster-node-timeout", "15000", "--maxmemory-policy", "allkeys-lru")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000", "--maxmemory-policy", "allkeys-lru")) {
             List<NodeAddress> servers = cluster.addresses();
             fill(servers.get(0));
-            Eventually.isTrue(
+            Await.until(
                     "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(120)));
             cluster.send(3, "CONFIG", "SET", "replica-ignore-maxmemory", "no", "maxmemory", "1");
-            Eventually.isTrue(
+            Await.until(
                     "the replica has evicted them",
                     () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(0)));
             cluster.send(3, "CONFIG", "SET", "maxmemory", "0");
@@ -315,8 +316,8 @@ class ProofOfResultTest {
 
     @Test
     void aValueThatMakesAMasterWantMoreReplicasIsUndone() throws Exception {
-        try (RealCluster cluster =
-                RealCluster.start(3, 3, "--min-replicas-max-lag", "0", "--min-replicas-to-write", "2")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(3, 3, "--min-replicas-max-lag", "0", "--min-replicas-to-write", "2")) {
             assertThat(run("cluster set-config {0} min-replicas-max-lag=10", cluster.addresses(), List.of()))
                     .isOne();
 
@@ -327,7 +328,8 @@ class ProofOfResultTest {
 
     @Test
     void aReplicaOfValkey8GetsNoCommandOfASlotMigration() throws Exception {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_8, 3, 3, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(TestServer.VALKEY_8, 3, 3, "--cluster-node-timeout", "15000")) {
             upgrade(cluster, 0, TestServer.VALKEY_9);
             upgrade(cluster, 1, TestServer.VALKEY_9);
 
@@ -342,7 +344,8 @@ class ProofOfResultTest {
     /** The source would send this key as ZADD commands. */
     @Test
     void aTargetThatLacksACommandOfTheCopyGetsItsKeysByMigrate() throws Exception {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_8, 3, 0, "--rename-command", "ZADD", "RANK")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(TestServer.REDIS_8_8, 3, 0, "--rename-command", "ZADD", "RANK")) {
             for (int i = 0; i < 600; i++) {
                 cluster.send(0, "RANK", TAGS.getFirst(), Integer.toString(i), "member" + i);
             }
@@ -357,7 +360,7 @@ class ProofOfResultTest {
 
     @Test
     void aMoveToANewerServerSaysThatItCannotBeUndone() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 3, 0)) {
             upgrade(cluster, 1);
 
             assertThat(reshard(cluster.addresses(), List.of())).isZero();
@@ -369,7 +372,8 @@ class ProofOfResultTest {
     /** The proxy lets the test key seem to arrive. */
     @Test
     void aMoveStopsAfterItsFirstPartIfKeysAreLost() throws Exception {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT");
+        try (TestDeployment cluster =
+                        TestDeployment.cluster(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT");
                 LyingProxy proxy = new LyingProxy("RESTORE|DEL")) {
             fill(cluster.addresses().get(0));
 
@@ -393,7 +397,7 @@ class ProofOfResultTest {
     @ParameterizedTest
     @CsvSource({"nothing", "FUNCTION DUMP"})
     void aVersionFromTheFutureTurnsNoGuardOff(String dropped) throws Exception {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 3, 0);
                 LyingProxy proxy = new LyingProxy(dropped)) {
             List<NodeAddress> servers = cluster.addresses();
             upgrade(cluster, 0);
@@ -410,7 +414,8 @@ class ProofOfResultTest {
 
     @Test
     void keysDoNotMoveToAMasterWhoseReplicaCannotReadThem() throws Exception {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 3, 3, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(TestServer.REDIS_8, 3, 3, "--cluster-node-timeout", "15000")) {
             upgrade(cluster, 0);
             upgrade(cluster, 1);
             fill(cluster.addresses().get(0));
@@ -421,14 +426,14 @@ class ProofOfResultTest {
         }
     }
 
-    private static void upgrade(RealCluster cluster, int server) {
+    private static void upgrade(TestDeployment cluster, int server) {
         upgrade(cluster, server, TestServer.REDIS_8_6);
     }
 
-    private static void upgrade(RealCluster cluster, int server, TestServer version) {
+    private static void upgrade(TestDeployment cluster, int server, TestServer version) {
         cluster.server(server).kill();
         cluster.server(server).startAgain(version);
-        Eventually.isTrue(
+        Await.until(
                 "the cluster is whole",
                 () -> IntStream.range(0, cluster.addresses().size())
                         .allMatch(

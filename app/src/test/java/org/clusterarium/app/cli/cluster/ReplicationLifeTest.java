@@ -16,12 +16,13 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,11 +36,11 @@ class ReplicationLifeTest {
 
     private final ServerGateway admin =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
-    private final List<RealRedis> servers = new ArrayList<>();
+    private final List<RedisProcess> servers = new ArrayList<>();
     private Commands commands;
-    private RealRedis master;
-    private RealRedis near;
-    private RealRedis far;
+    private RedisProcess master;
+    private RedisProcess near;
+    private RedisProcess far;
 
     @TempDir
     private Path folder;
@@ -50,7 +51,7 @@ class ReplicationLifeTest {
         master = start("127.0.0.11");
         near = start("127.0.0.12");
         far = start("127.0.0.13");
-        for (RealRedis replica : List.of(near, far)) {
+        for (RedisProcess replica : List.of(near, far)) {
             send(replica, "REPLICAOF", "127.0.0.11", port(master));
         }
         for (int i = 0; i < KEYS; i++) {
@@ -62,32 +63,32 @@ class ReplicationLifeTest {
     @AfterEach
     void stopServers() {
         admin.close();
-        servers.forEach(RealRedis::close);
+        servers.forEach(RedisProcess::close);
     }
 
-    private RealRedis start(String host) {
-        RealRedis server = RealRedis.startAt(host, RealRedis.freePort(host), "--replica-announce-ip", host);
+    private RedisProcess start(String host) {
+        RedisProcess server = RedisProcess.startAt(host, FreePorts.next(1), "--replica-announce-ip", host);
         servers.add(server);
         return server;
     }
 
-    private static String port(RealRedis server) {
+    private static String port(RedisProcess server) {
         return Integer.toString(server.address().port());
     }
 
-    private static String name(RealRedis server) {
+    private static String name(RedisProcess server) {
         return server.address().hostAndPort();
     }
 
-    private NodeReply send(RealRedis server, String name, String... words) {
+    private NodeReply send(RedisProcess server, String name, String... words) {
         return admin.send(server.address(), NodeCommand.of(name, words))
                 .toCompletableFuture()
                 .join();
     }
 
-    private void awaitFollowers(RealRedis leader, RealRedis... followers) {
-        for (RealRedis follower : followers) {
-            Eventually.isTrue(() -> name(follower) + " follows " + name(leader), () -> {
+    private void awaitFollowers(RedisProcess leader, RedisProcess... followers) {
+        for (RedisProcess follower : followers) {
+            Await.until(() -> name(follower) + " follows " + name(leader), () -> {
                 NodeInfo info = NodeInfo.parse(send(follower, "INFO").text().orElse(""));
                 return info.masterLinkUp()
                         && info.masterAddress().hostAndPort().equals(name(leader))
@@ -120,7 +121,7 @@ class ReplicationLifeTest {
         master.kill();
         run("cluster", "failover", name(near), name(far), name(master));
         boolean isNear = NodeInfo.parse(send(near, "INFO").text().orElseThrow()).master();
-        RealRedis successor = isNear ? near : far;
+        RedisProcess successor = isNear ? near : far;
         awaitFollowers(successor, isNear ? far : near);
 
         master.startAgain();
@@ -130,7 +131,7 @@ class ReplicationLifeTest {
 
     @Test
     void serversJoinAndLeaveAndAreSaved() throws IOException {
-        RealRedis newcomer = start("127.0.0.14");
+        RedisProcess newcomer = start("127.0.0.14");
         run("cluster", "add-node", name(newcomer), name(master));
         awaitFollowers(master, near, far, newcomer);
         run("cluster", "remove-node", name(master), name(newcomer));
@@ -178,7 +179,7 @@ class ReplicationLifeTest {
 
     @Test
     void nodesMayBeNamedAsAPersonKnowsThem() {
-        RealRedis newcomer = start("127.0.0.1");
+        RedisProcess newcomer = start("127.0.0.1");
         run("cluster", "add-node", name(newcomer), name(master));
         run("cluster", "failover", name(master), "localhost:" + port(newcomer));
         awaitFollowers(newcomer, master, near, far);

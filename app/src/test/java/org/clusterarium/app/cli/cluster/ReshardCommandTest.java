@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +22,7 @@ class ReshardCommandTest {
     @Test
     void namedSlotsComeFromWhoeverHasThemAndWhatCannotComeIsSaid() {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             String seed = cluster.server(0).address().hostAndPort();
             String target = cluster.server(2).address().hostAndPort();
             assertThat(reshard(commands, seed, target, "0-9,5474,16000-16383"))
@@ -39,7 +39,7 @@ class ReshardCommandTest {
             for (int i = 0; i < 3; i++) {
                 cluster.send(i, "CLUSTER", "DELSLOTS", "100");
             }
-            Eventually.isTrue("nobody owns it", () -> slots(cluster, 0).equals("[10-99, 101-5460]"));
+            Await.until("nobody owns it", () -> slots(cluster, 0).equals("[10-99, 101-5460]"));
             assertThat(reshard(commands, seed, target, "100")).isEqualTo(1);
             assertThat(commands.err()).contains("No master owns slot 100");
         }
@@ -51,7 +51,7 @@ class ReshardCommandTest {
         Commands commands = new Commands(folder);
         String key = "big{bar}";
         String slot = Integer.toString(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)));
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
             cluster.send(0, "SETRANGE", key, "159999999", "x");
             cluster.send(0, "CONFIG", "SET", "cluster-node-timeout", "1500");
             String seed = cluster.server(0).address().hostAndPort();
@@ -81,7 +81,7 @@ class ReshardCommandTest {
         return commands.execute("cluster", "reshard", seed, "--to", target, "--slot-ranges", slots, "--yes");
     }
 
-    private static String slots(RealCluster cluster, int server) {
+    private static String slots(TestDeployment cluster, int server) {
         return ClusterNodesParser.parse(
                         cluster.send(server, "CLUSTER", "NODES").text().orElseThrow())
                 .nodes()

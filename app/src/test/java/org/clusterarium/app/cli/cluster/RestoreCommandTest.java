@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,7 @@ class RestoreCommandTest {
     }
 
     /** Sends a command to whichever master takes it. */
-    private static NodeReply send(RealCluster cluster, String... words) {
+    private static NodeReply send(TestDeployment cluster, String... words) {
         String[] arguments = Stream.of(words).skip(1).toArray(String[]::new);
         return IntStream.range(0, cluster.addresses().size())
                 .mapToObj(server -> cluster.send(server, words[0], arguments))
@@ -58,7 +58,7 @@ class RestoreCommandTest {
                 .orElseThrow();
     }
 
-    private static void must(RealCluster cluster, String... words) {
+    private static void must(TestDeployment cluster, String... words) {
         assertThat(send(cluster, words)).as(String.join(" ", words)).isNotInstanceOf(NodeReply.Error.class);
     }
 
@@ -71,7 +71,7 @@ class RestoreCommandTest {
         return words.toArray(String[]::new);
     }
 
-    private static void fill(RealCluster cluster) {
+    private static void fill(TestDeployment cluster) {
         for (int i = 0; i < STRINGS; i++) {
             must(cluster, "SET", "text:" + i, "value " + i);
         }
@@ -102,7 +102,7 @@ class RestoreCommandTest {
         return words.toArray(String[]::new);
     }
 
-    private static Map<String, Integer> keys(RealCluster cluster) {
+    private static Map<String, Integer> keys(TestDeployment cluster) {
         Map<String, Integer> keys = new TreeMap<>();
         for (int server = 0; server < cluster.addresses().size(); server++) {
             for (byte[] key : cluster.send(server, "KEYS", "*").texts()) {
@@ -112,7 +112,7 @@ class RestoreCommandTest {
         return keys;
     }
 
-    private static void assertSame(RealCluster before, RealCluster after) {
+    private static void assertSame(TestDeployment before, TestDeployment after) {
         Map<String, Integer> keys = keys(before);
         Map<String, Integer> restored = keys(after);
         assertThat(restored.keySet()).isEqualTo(keys.keySet());
@@ -125,16 +125,16 @@ class RestoreCommandTest {
         });
     }
 
-    private static byte[] dump(RealCluster cluster, int server, String key) {
+    private static byte[] dump(TestDeployment cluster, int server, String key) {
         return cluster.send(server, "DUMP", key) instanceof NodeReply.Text text ? text.bytes() : new byte[0];
     }
 
-    private int backUp(RealCluster cluster) {
+    private int backUp(TestDeployment cluster) {
         return commands.execute(
                 "cluster", "backup", cluster.addresses().getFirst().hostAndPort(), backup.toString(), "--yes");
     }
 
-    private int restore(RealCluster cluster, String... options) {
+    private int restore(TestDeployment cluster, String... options) {
         List<String> words = new ArrayList<>(List.of(
                 "cluster",
                 "restore",
@@ -144,12 +144,11 @@ class RestoreCommandTest {
         return commands.execute(words.toArray(String[]::new));
     }
 
-    private void assertComesBack(RealCluster source, RealCluster target) {
+    private void assertComesBack(TestDeployment source, TestDeployment target) {
         fill(source);
         must(source, "SET", "gone", "early", "PX", "3000");
         assertThat(backUp(source)).as(commands.said()).isZero();
-        Eventually.isTrue(
-                "a key has expired", () -> send(source, "EXISTS", "gone").equals(new NodeReply.Int(0)));
+        Await.until("a key has expired", () -> send(source, "EXISTS", "gone").equals(new NodeReply.Int(0)));
 
         assertThat(restore(target, "--dry-run")).as(commands.said()).isZero();
         assertThat(keys(target)).isEmpty();
@@ -166,8 +165,8 @@ class RestoreCommandTest {
             value = TestServer.class,
             names = {"REDIS_7", "REDIS_8", "VALKEY_9"})
     void everyKeyComesBackInAClusterOfAnotherSize(TestServer server) {
-        try (RealCluster source = RealCluster.start(server, 3, 0);
-                RealCluster target = RealCluster.start(server, 2, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(server, 3, 0);
+                TestDeployment target = TestDeployment.cluster(server, 2, 0)) {
             must(
                     source,
                     "FUNCTION",
@@ -184,8 +183,8 @@ class RestoreCommandTest {
 
     @Test
     void streamsAndArraysOfRedis88ComeBack() {
-        try (RealCluster source = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
-                RealCluster target = RealCluster.start(TestServer.REDIS_8_8, 1, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 0);
+                TestDeployment target = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 0)) {
             must(source, "XADD", "orders", "1-1", "item", "tea");
             must(source, "XGROUP", "CREATE", "orders", "group", "0");
             must(source, "XREADGROUP", "GROUP", "group", "ann", "STREAMS", "orders", ">");
@@ -201,9 +200,9 @@ class RestoreCommandTest {
 
     @Test
     void vectorSetsComeBackWhereTheServersHaveTheirModule() {
-        try (RealCluster source = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
-                RealCluster same = RealCluster.start(TestServer.REDIS_8_8, 1, 0);
-                RealCluster older = RealCluster.start(1, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 0);
+                TestDeployment same = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 0);
+                TestDeployment older = TestDeployment.cluster(1, 0)) {
             must(source, "SET", "text", "a");
             must(source, "VADD", "vectors", "VALUES", "2", "1", "2", "one");
             must(source, "VADD", "vectors", "VALUES", "2", "3", "1", "other");
@@ -224,8 +223,8 @@ class RestoreCommandTest {
 
     @Test
     void aFormOfValkeyIsRefusedByRedisBeforeAnyKeyIsSent() {
-        try (RealCluster source = RealCluster.start(TestServer.VALKEY_9, 1, 0);
-                RealCluster target = RealCluster.start(TestServer.REDIS_8_8, 1, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(TestServer.VALKEY_9, 1, 0);
+                TestDeployment target = TestDeployment.cluster(TestServer.REDIS_8_8, 1, 0)) {
             must(source, "SET", "text", "a");
             must(source, "HSETEX", "session", "EX", "1000", "FIELDS", "1", "user", "ann");
             assertThat(backUp(source)).as(commands.said()).isZero();
@@ -236,8 +235,8 @@ class RestoreCommandTest {
 
     @Test
     void appendOnlyAndCompressedFilesAreRefusedWithTheWayOut() throws IOException {
-        try (RealCluster source = RealCluster.start(1, 0, "--appendonly", "yes", "--appendfsync", "always");
-                RealCluster target = RealCluster.start(1, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(1, 0, "--appendonly", "yes", "--appendfsync", "always");
+                TestDeployment target = TestDeployment.cluster(1, 0)) {
             must(source, "SET", "key", "only in a command");
             must(source, "SAVE");
             Path data = source.server(0).folder();
@@ -260,7 +259,7 @@ class RestoreCommandTest {
         }
     }
 
-    private void assertNotRead(Path path, RealCluster target, String wayOut) {
+    private void assertNotRead(Path path, TestDeployment target, String wayOut) {
         backup = path;
         assertRefused(target, wayOut);
         assertThat(commands.execute("keys", "report", path.toString())).isEqualTo(1);
@@ -269,16 +268,16 @@ class RestoreCommandTest {
 
     @Test
     void keysOfJavaNodesComeBack() {
-        try (RealCluster source = RealCluster.ofJavaNodes(2, 0);
-                RealCluster target = RealCluster.ofJavaNodes(3, 0)) {
+        try (TestDeployment source = TestDeployment.clusterOfJavaNodes(2, 0);
+                TestDeployment target = TestDeployment.clusterOfJavaNodes(3, 0)) {
             assertComesBack(source, target);
         }
     }
 
     @Test
     void anOlderServerThatCannotReadTheValuesGetsNone() {
-        try (RealCluster source = RealCluster.start(TestServer.REDIS_8, 1, 0);
-                RealCluster target = RealCluster.start(1, 0)) {
+        try (TestDeployment source = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
+                TestDeployment target = TestDeployment.cluster(1, 0)) {
             must(source, "SADD", "words", "a", "b");
             assertThat(backUp(source)).as(commands.said()).isZero();
 
@@ -291,7 +290,7 @@ class RestoreCommandTest {
 
     @Test
     void damageIsFoundBeforeAnythingChanges() throws IOException {
-        try (RealCluster cluster = RealCluster.start(2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             fill(cluster);
             assertThat(backUp(cluster)).as(commands.said()).isZero();
             cluster.everywhere("FLUSHALL", "SYNC");
@@ -318,7 +317,7 @@ class RestoreCommandTest {
         }
     }
 
-    private void assertRefused(RealCluster cluster, String reason) {
+    private void assertRefused(TestDeployment cluster, String reason) {
         assertThat(restore(cluster, "--yes")).isEqualTo(1);
         assertThat(commands.err()).contains(reason);
         assertThat(keys(cluster)).isEmpty();
@@ -326,7 +325,7 @@ class RestoreCommandTest {
 
     @Test
     void aSavedPlanDoesNotReplaceKeysThatCameLater() {
-        try (RealCluster cluster = RealCluster.start(1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
             must(cluster, "SET", "key", "old");
             assertThat(backUp(cluster)).as(commands.said()).isZero();
             cluster.everywhere("FLUSHALL", "SYNC");
@@ -347,8 +346,8 @@ class RestoreCommandTest {
 
     @Test
     void aFullTargetGetsNothing() {
-        try (RealCluster source = RealCluster.start(1, 0);
-                RealCluster target = RealCluster.start(1, 0, "--maxmemory", "2mb")) {
+        try (TestDeployment source = TestDeployment.cluster(1, 0);
+                TestDeployment target = TestDeployment.cluster(1, 0, "--maxmemory", "2mb")) {
             must(source, "SET", "large", "x".repeat(4 << 20));
             assertThat(backUp(source)).as(commands.said()).isZero();
 

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,24 +22,23 @@ class ReturningReplicaTest {
     @Test
     void aReplicaThatLostItsNodesFileIsTakenBackUnlessItHasKeysOfItsOwn() throws IOException {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster =
-                RealCluster.start(3, 1, "--appendonly", "yes", "--cluster-require-full-coverage", "no")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(3, 1, "--appendonly", "yes", "--cluster-require-full-coverage", "no")) {
             for (int i = 0; i < KEYS; i++) {
                 for (int master = 0; master < 3; master++) {
                     cluster.send(master, "SET", "key:" + i, "value");
                 }
             }
-            Eventually.isTrue(
-                    "the replica has keys", () -> keys(cluster, 3) > 0 && keys(cluster, 3) == keys(cluster, 0));
+            Await.until("the replica has keys", () -> keys(cluster, 3) > 0 && keys(cluster, 3) == keys(cluster, 0));
             String seed = cluster.server(1).address().hostAndPort();
             String lost = cluster.server(3).address().hostAndPort();
             cluster.server(3).kill();
             Files.delete(cluster.server(3).folder().resolve("nodes.conf"));
             cluster.server(3).startAgain();
-            Eventually.isTrue("the others notice", () -> nodes(cluster, 1).contains("noaddr"));
+            Await.until("the others notice", () -> nodes(cluster, 1).contains("noaddr"));
 
             String own = "{" + cluster.send(3, "RANDOMKEY").text().orElseThrow() + "}newer";
-            Eventually.isTrue(
+            Await.until(
                     "it takes writes", () -> cluster.send(3, "SET", own, "x").isOk());
             assertThat(commands.execute("cluster", "add-node", lost, seed, "--replica", "--yes"))
                     .isEqualTo(1);
@@ -56,11 +55,11 @@ class ReturningReplicaTest {
         }
     }
 
-    private static long keys(RealCluster cluster, int server) {
+    private static long keys(TestDeployment cluster, int server) {
         return cluster.send(server, "DBSIZE") instanceof NodeReply.Int keys ? keys.value() : 0;
     }
 
-    private static String nodes(RealCluster cluster, int server) {
+    private static String nodes(TestDeployment cluster, int server) {
         return cluster.send(server, "CLUSTER", "NODES").text().orElse("");
     }
 }

@@ -30,9 +30,6 @@ import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -48,6 +45,9 @@ import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -114,7 +114,7 @@ class SameVerdictTest {
     @ParameterizedTest
     @MethodSource("clusterStates")
     void inACluster(ClusterState state) {
-        try (DamagedCluster sick = new DamagedCluster(RealCluster.start(DamagedCluster.MASTERS, 2))) {
+        try (DamagedCluster sick = new DamagedCluster(TestDeployment.cluster(DamagedCluster.MASTERS, 2))) {
             state.damage().accept(this, sick);
 
             assertAllFind(state.kind(), sick.cluster.server(0));
@@ -122,7 +122,7 @@ class SameVerdictTest {
     }
 
     /** @param kind a finding that the damage must cause */
-    private record PairState(String kind, BiConsumer<RealRedis, RealRedis> damage) {}
+    private record PairState(String kind, BiConsumer<RedisProcess, RedisProcess> damage) {}
 
     private static Stream<Named<PairState>> pairStates() {
         return Stream.of(
@@ -147,10 +147,10 @@ class SameVerdictTest {
     @ParameterizedTest
     @MethodSource("pairStates")
     void forAMasterWithAReplica(PairState state) {
-        try (RealRedis master = RealRedis.start("--repl-diskless-sync-delay", "0");
-                RealRedis replica = RealRedis.start(
+        try (RedisProcess master = RedisProcess.start("--repl-diskless-sync-delay", "0");
+                RedisProcess replica = RedisProcess.start(
                         "--replicaof", "127.0.0.1", "" + master.address().port())) {
-            Eventually.isTrue("the replica follows", () -> replica.log().contains("Finished with success"));
+            Await.until("the replica follows", () -> replica.log().contains("Finished with success"));
             // the program remembers from this check that the two belong together
             check(master);
             state.damage().accept(master, replica);
@@ -159,7 +159,7 @@ class SameVerdictTest {
         }
     }
 
-    private static void send(RealRedis server, String name, String... arguments) {
+    private static void send(RedisProcess server, String name, String... arguments) {
         try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.REMOTE)) {
             assertThat(admin.ask(server.address(), NodeCommand.of(name, arguments))
                             .isOk())
@@ -184,9 +184,9 @@ class SameVerdictTest {
         return folder.resolve("state").resolve("operations");
     }
 
-    private void assertAllFind(String kind, RealRedis seed) {
+    private void assertAllFind(String kind, RedisProcess seed) {
         AtomicReference<List<?>> seen = new AtomicReference<>(List.of());
-        Eventually.isTrue(() -> "the command finds " + kind + ": " + seen, () -> {
+        Await.until(() -> "the command finds " + kind + ": " + seen, () -> {
             Verdict command = check(seed);
             seen.set(List.of(command));
             return command.kinds().contains(kind);
@@ -196,7 +196,7 @@ class SameVerdictTest {
                 FleetWatch collector = new FleetWatch(name -> Allowance.NONE)) {
             collector.watch(List.of(ofCollector));
             Window window = new Window(ofWindow);
-            Eventually.isTrue(() -> "command, collector and window agree: " + seen, () -> {
+            Await.until(() -> "command, collector and window agree: " + seen, () -> {
                 Optional<Verdict> command = Optional.of(check(seed));
                 Optional<Verdict> collected = collector.now().stream()
                         .findFirst()
@@ -207,7 +207,7 @@ class SameVerdictTest {
         }
     }
 
-    private Verdict check(RealRedis seed) {
+    private Verdict check(RedisProcess seed) {
         Commands commands = new Commands(folder);
         commands.execute("cluster", "check", seed.address().hostAndPort(), "--json");
         try {
@@ -224,7 +224,7 @@ class SameVerdictTest {
         }
     }
 
-    private RemoteSession open(RealRedis seed) {
+    private RemoteSession open(RedisProcess seed) {
         ConnectionSettings settings = ConnectionSettings.to("shop", List.of(seed.address()));
         return Sessions.watch(
                 settings,

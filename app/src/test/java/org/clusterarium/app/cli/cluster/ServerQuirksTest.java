@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.support.BusyClient;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +41,8 @@ class ServerQuirksTest {
 
     @Test
     void aSlotThatValkeyCannotMigrateMovesKeyByKey() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0, "--cluster-node-timeout", "15000")) {
+        try (TestDeployment cluster =
+                TestDeployment.cluster(TestServer.VALKEY_9, 2, 0, "--cluster-node-timeout", "15000")) {
             String slot = "" + HashSlot.of("fields".getBytes(StandardCharsets.UTF_8));
             String target = cluster.addresses().get(0).hostAndPort();
             cluster.send(1, "HSET", "fields", "north", "5");
@@ -59,7 +60,7 @@ class ServerQuirksTest {
     @Test
     @Tag("nightly")
     void noPlanIsMadeFromTrafficThatNeverWas() throws IOException {
-        try (RealCluster cluster = RealCluster.start(
+        try (TestDeployment cluster = TestDeployment.cluster(
                 TestServer.VALKEY_9, 2, 0, "--cluster-slot-stats-enabled", "yes", "--cluster-node-timeout", "15000")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             String[] rebalance = {"cluster", "rebalance", seed, "--by", "traffic", "--dry-run"};
@@ -76,14 +77,14 @@ class ServerQuirksTest {
 
     @Test
     void hotKeysShowNoBytesThatNeverTravelled() throws IOException {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 1, 0)) {
             cluster.send(0, "SET", "{b}page", "x".repeat(200));
             assertThat(networkBytes(cluster, "GET {b}page")).matches("[1-9][0-9]*");
             assertThat(networkBytes(cluster, TRANSACTION)).isEmpty();
         }
     }
 
-    private String networkBytes(RealCluster cluster, String command) throws IOException {
+    private String networkBytes(TestDeployment cluster, String command) throws IOException {
         try (BusyClient ignored = new BusyClient(cluster.server(0).address(), "shop", command)) {
             succeed("cluster", "hotkeys", cluster.addresses().get(0).hostAndPort(), "--yes", "--seconds", "1", "--csv");
         }
@@ -93,16 +94,17 @@ class ServerQuirksTest {
     @Test
     void theNextServerAtTheAddressOfALostReplicaDoesNotGetThePassword() {
         commands.set("REDISCLI_AUTH", "secret");
-        try (RealRedis master = RealRedis.start("--requirepass", "secret")) {
+        try (RedisProcess master = RedisProcess.start("--requirepass", "secret")) {
             String seed = master.address().hostAndPort();
             int port;
-            try (RealRedis replica = follow(master, "secret")) {
+            try (RedisProcess replica = follow(master, "secret")) {
                 port = replica.address().port();
             }
             awaitCheck(seed, "Replica 127.0.0.1:" + port + " is missing");
 
-            try (RealRedis stranger = RealRedis.startOn(port, "--loglevel", "verbose", "--requirepass", "other")) {
-                Eventually.isTrue("it logs connections", () -> stranger.log().contains("Accepted"));
+            try (RedisProcess stranger =
+                    RedisProcess.startOn(port, "--loglevel", "verbose", "--requirepass", "other")) {
+                Await.until("it logs connections", () -> stranger.log().contains("Accepted"));
                 awaitCheck(seed, "Replica 127.0.0.1:" + port + " is missing");
                 assertThat(stranger.log()).containsOnlyOnce("Accepted");
             }
@@ -114,14 +116,14 @@ class ServerQuirksTest {
     void aSentinelThatCannotReadItsOwnFileGetsTheWayOut() throws IOException {
         String password = "two words";
         commands.set("REDISCLI_AUTH", password);
-        try (RealRedis master = RealRedis.start("--requirepass", password, "--masterauth", password);
-                RealRedis replica = follow(master, password)) {
+        try (RedisProcess master = RedisProcess.start("--requirepass", password, "--masterauth", password);
+                RedisProcess replica = follow(master, password)) {
             Path file = Files.writeString(
                     folder.resolve("sentinel.conf"),
                     "sentinel monitor shop 127.0.0.1 " + master.address().port()
                             + " 1\nsentinel auth-pass shop \"two words\"\n");
-            try (RealRedis sentinel = RealRedis.startSentinel(file)) {
-                Eventually.isTrue("it knows the replica", () -> sentinel.log().contains("+slave"));
+            try (RedisProcess sentinel = RedisProcess.startSentinel(file)) {
+                Await.until("it knows the replica", () -> sentinel.log().contains("+slave"));
                 CompletableFuture<Void> mended =
                         CompletableFuture.runAsync(() -> mend(sentinel, file), Thread::startVirtualThread);
                 Operator operator = new Operator(commands::err, question -> {
@@ -140,9 +142,8 @@ class ServerQuirksTest {
         }
     }
 
-    private void mend(RealRedis sentinel, Path file) {
-        Eventually.isTrue(
-                "the way out is named", () -> commands.said().contains("Add them in the line sentinel auth-pass"));
+    private void mend(RedisProcess sentinel, Path file) {
+        Await.until("the way out is named", () -> commands.said().contains("Add them in the line sentinel auth-pass"));
         try {
             assertThat(Files.readString(file)).contains("auth-pass shop two words");
             Files.writeString(file, Files.readString(file).replace("two words", "\"two words\""));
@@ -153,17 +154,17 @@ class ServerQuirksTest {
     }
 
     /** Returns when a check has seen the replica. */
-    private RealRedis follow(RealRedis master, String password) {
+    private RedisProcess follow(RedisProcess master, String password) {
         String port = "" + master.address().port();
-        RealRedis replica =
-                RealRedis.start("--requirepass", password, "--masterauth", password, "--replicaof", "127.0.0.1", port);
-        Eventually.isTrue("it follows", () -> replica.log().contains("Finished with success"));
+        RedisProcess replica = RedisProcess.start(
+                "--requirepass", password, "--masterauth", password, "--replicaof", "127.0.0.1", port);
+        Await.until("it follows", () -> replica.log().contains("Finished with success"));
         awaitCheck(master.address().hostAndPort(), replica.address().hostAndPort());
         return replica;
     }
 
     private void awaitCheck(String seed, String words) {
-        Eventually.isTrue(commands::said, () -> {
+        Await.until(commands::said, () -> {
             commands.execute("cluster", "check", seed);
             return commands.out().contains(words);
         });

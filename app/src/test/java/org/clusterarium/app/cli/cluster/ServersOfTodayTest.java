@@ -11,12 +11,13 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.Certificates;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ class ServersOfTodayTest {
     }
 
     /** The slot of {@code key} goes to the first master. */
-    private int reshard(RealCluster cluster) {
+    private int reshard(TestDeployment cluster) {
         String first = cluster.addresses().get(0).hostAndPort();
         return commands.execute(
                 "cluster", "reshard", first, "--slot-ranges", "12539", "--to", first, "--user", "ann", "--yes");
@@ -45,7 +46,7 @@ class ServersOfTodayTest {
 
     @Test
     void aUserOfOneDatabaseGetsTheOthersForTheMoveAlone() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3")) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3")) {
             for (String database : new String[] {"1", "0"}) {
                 cluster.send(1, "SELECT", database);
                 cluster.send(1, "SET", "key", database);
@@ -71,8 +72,8 @@ class ServersOfTodayTest {
     /** The server would end at the first key of a database that it does not have. */
     @Test
     void aReplicaNeedsAsManyDatabasesAsItsMaster() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3");
-                RealRedis newcomer = RealRedis.start(TestServer.VALKEY_9, "--cluster-enabled", "yes")) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3");
+                RedisProcess newcomer = RedisProcess.start(TestServer.VALKEY_9, "--cluster-enabled", "yes")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             String node = newcomer.address().hostAndPort();
 
@@ -88,14 +89,14 @@ class ServersOfTodayTest {
 
     @Test
     void aMigrationThatIsRepeatedWithoutEndIsNamed() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 2, 0)) {
             String target = cluster.send(1, "CLUSTER", "MYID").text().orElseThrow();
             cluster.send(0, "CLUSTER", "SETSLOT", "3", "MIGRATING", target);
             String task = cluster.send(1, "CLUSTER", "MIGRATION", "IMPORT", "5", "6")
                     .text()
                     .orElseThrow();
             String seed = cluster.addresses().get(0).hostAndPort();
-            Eventually.isTrue("it is named", () -> {
+            Await.until("it is named", () -> {
                 commands.execute("cluster", "check", seed);
                 return commands.out().contains("CLUSTER MIGRATION CANCEL ID " + task);
             });
@@ -106,7 +107,7 @@ class ServersOfTodayTest {
     /** Redis would put the library of the source in the place of that of the target. */
     @Test
     void functionLibrariesThatDifferAreNamedBeforeSlotsMove() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8_6, 2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 2, 0)) {
             for (int i = 0; i < 2; i++) {
                 String code = "#!lua name=shop\nredis.register_function('tax', function() return " + i + " end)";
                 cluster.send(i, "FUNCTION", "LOAD", code);
@@ -124,8 +125,8 @@ class ServersOfTodayTest {
 
     @Test
     void keysThatCannotBeReadAreNotSentAtAll() {
-        try (RealCluster cluster = RealCluster.start(TestServer.REDIS_8, 1, 0);
-                RealRedis source = RealRedis.start(TestServer.VALKEY_9)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
+                RedisProcess source = RedisProcess.start(TestServer.VALKEY_9)) {
             String from = source.address().hostAndPort();
             assertThat(commands.execute(
                             "cluster", "import", cluster.addresses().get(0).hostAndPort(), "--from", from, "--dry-run"))
@@ -138,7 +139,7 @@ class ServersOfTodayTest {
     /** Whoever says {@code --yes} looks at no preview, but has asked for a pace. */
     @Test
     void whereServersMoveSlotsThemselvesAPaceIsNeitherPromisedNorCounted() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0)) {
             for (int i = 0; i < 100; i++) {
                 cluster.send(1, "SET", "{key}" + i, "value");
             }
@@ -165,8 +166,8 @@ class ServersOfTodayTest {
     @Test
     void keysGoToThePortThatTheirServersSpeakTo() {
         Certificates made = Certificates.in(folder, "node");
-        List<RealRedis> nodes = new ArrayList<>();
-        try (RealRedis source = RealRedis.start();
+        List<RedisProcess> nodes = new ArrayList<>();
+        try (RedisProcess source = RedisProcess.start();
                 ServerGateway admin =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             admin.send(source.address(), NodeCommand.of("SET", "key", "value"))
@@ -174,8 +175,8 @@ class ServersOfTodayTest {
                     .join();
             List<String> create = new ArrayList<>(List.of("cluster", "create", "--yes"));
             for (int i = 0; i < 3; i++) {
-                int port = RealRedis.freePort();
-                RealRedis node = RealRedis.startOn(
+                int port = FreePorts.next(1);
+                RedisProcess node = RedisProcess.startOn(
                         port,
                         "--cluster-enabled",
                         "yes",
@@ -218,7 +219,7 @@ class ServersOfTodayTest {
                     .isZero();
             assertThat(commands.out()).contains("with 1 key moved");
         } finally {
-            nodes.forEach(RealRedis::close);
+            nodes.forEach(RedisProcess::close);
         }
     }
 }

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes of options on real servers that do not answer, or cannot write their append-only file. Server 3 is a replica, and gets a value last. */
 @Tag("slow")
 class SetConfigTroubleTest {
-    private final RealCluster cluster = RealCluster.start(3, 1, "--cluster-node-timeout", "15000");
+    private final TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000");
     private final Commands commands;
 
     SetConfigTroubleTest(@TempDir Path folder) {
@@ -44,7 +44,7 @@ class SetConfigTroubleTest {
     }
 
     private void awaitInfo(int server, String line) {
-        Eventually.isTrue(line, () -> cluster.send(server, "INFO").exact().contains(line));
+        Await.until(line, () -> cluster.send(server, "INFO").exact().contains(line));
     }
 
     /** The server accepts appendonly yes, but cannot give its first file this name. */
@@ -151,7 +151,7 @@ class SetConfigTroubleTest {
     void aFailedRewriteIsNamedWithItsReason(@TempDir Path folder) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("redis.conf"), "user default on nopass ~* &* +@all -config|rewrite\n");
-        try (RealRedis server = RealRedis.startWithFile(file)) {
+        try (RedisProcess server = RedisProcess.startWithFile(file)) {
             String address = server.address().hostAndPort();
 
             assertThat(commands.execute("cluster", "set-config", address, "timeout=77", "--yes"))

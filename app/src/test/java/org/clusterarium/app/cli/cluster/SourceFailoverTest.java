@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,13 +24,13 @@ class SourceFailoverTest {
     @Test
     void theTargetLearnsTheNewOwnerAndServesAgain() {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster = RealCluster.start(3, 1)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
             String slot = Integer.toString(HashSlot.of(TAG.getBytes(StandardCharsets.UTF_8)));
             String source = cluster.send(0, "CLUSTER", "MYID").text().orElseThrow();
             String target = cluster.send(1, "CLUSTER", "MYID").text().orElseThrow();
             cluster.send(0, "SET", "gone" + TAG, "value");
             cluster.send(0, "SET", "left" + TAG, "value");
-            Eventually.isTrue(
+            Await.until(
                     () -> "the replica has both",
                     () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(2)));
             cluster.send(1, "CLUSTER", "SETSLOT", slot, "IMPORTING", source);
@@ -47,7 +47,7 @@ class SourceFailoverTest {
                             .text())
                     .contains("OK");
             cluster.send(3, "CLUSTER", "FAILOVER");
-            Eventually.isTrue(
+            Await.until(
                     () -> "the target holds the cluster for down",
                     () -> cluster.send(1, "CLUSTER", "INFO").text().orElse("").contains("cluster_state:fail"));
 
@@ -57,7 +57,7 @@ class SourceFailoverTest {
             assertThat(commands.execute("cluster", "fix", seed, "--yes"))
                     .as(commands.said())
                     .isZero();
-            Eventually.isTrue(
+            Await.until(
                     () -> "all is well",
                     () -> commands.execute("cluster", "check", seed, "--accept", "MasterWithoutReplica") == 0);
             for (String key : new String[] {"gone" + TAG, "left" + TAG}) {

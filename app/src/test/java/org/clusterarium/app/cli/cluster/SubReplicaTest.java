@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,8 +22,8 @@ class SubReplicaTest {
     private static final int REPLICA = 1;
     private static final int LAST = 2;
 
-    private final RealCluster cluster =
-            RealCluster.start(TestServer.REDIS_8_6, 1, 2, "--cluster-node-timeout", "60000");
+    private final TestDeployment cluster =
+            TestDeployment.cluster(TestServer.REDIS_8_6, 1, 2, "--cluster-node-timeout", "60000");
     private Commands commands;
 
     /** No command makes such a chain, so it is written into the file of the node. */
@@ -36,7 +36,7 @@ class SubReplicaTest {
         Files.writeString(
                 file, Files.readString(file).replace("myself,slave " + id(MASTER), "myself,slave " + id(REPLICA)));
         cluster.server(LAST).startAgain();
-        Eventually.isTrue("the chain exists", () -> follows(LAST, REPLICA));
+        Await.until("the chain exists", () -> follows(LAST, REPLICA));
     }
 
     @AfterEach
@@ -58,12 +58,12 @@ class SubReplicaTest {
 
     @Test
     void anOperationDoesNotEndWithSuchAChain() {
-        try (RealRedis spare = RealRedis.start(TestServer.REDIS_8_6, "--cluster-enabled", "yes")) {
+        try (RedisProcess spare = RedisProcess.start(TestServer.REDIS_8_6, "--cluster-enabled", "yes")) {
             assertThat(commands.execute("cluster", "add-node", spare.address().hostAndPort(), address(MASTER), "--yes"))
                     .as(commands.said())
                     .isZero();
         }
-        Eventually.isTrue("it follows the master", () -> follows(LAST, MASTER));
+        Await.until("it follows the master", () -> follows(LAST, MASTER));
     }
 
     private boolean follows(int replica, int master) {

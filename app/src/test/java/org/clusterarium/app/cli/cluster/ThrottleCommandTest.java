@@ -12,12 +12,12 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,8 +34,8 @@ class ThrottleCommandTest {
     @Test
     void importsAndMovesOfSlotsKeepTheThrottle() throws JsonProcessingException {
         Commands commands = new Commands(folder);
-        try (RealCluster cluster = RealCluster.start(2, 0);
-                RealRedis source = RealRedis.start()) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
+                RedisProcess source = RedisProcess.start()) {
             fill(source);
             String seed = cluster.server(0).address().hostAndPort();
             String[] importing = {
@@ -53,7 +53,7 @@ class ThrottleCommandTest {
         }
     }
 
-    private static void fill(RealRedis source) {
+    private static void fill(RedisProcess source) {
         try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (int i = 0; i < KEYS; i++) {
                 NodeCommand set = NodeCommand.of("SET", "{user}:" + i, "value");

@@ -13,11 +13,11 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.RecordedNode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,14 +93,14 @@ class UnconfirmedMembersTest {
                 node -> Optional.of(NodeSecret.of("", "sesame".toCharArray())),
                 Tunnel.NONE,
                 Audits.inTemporaryFolder(settings))) {
-            Eventually.isTrue(
+            Await.until(
                     "the stranger is named",
                     () -> session.troubles().stream()
                             .anyMatch(trouble -> trouble.kind() == TroubleKind.NOT_CONFIRMED
                                     && trouble.node()
                                             .hostAndPort()
                                             .equals(stranger.address().hostAndPort())));
-            Eventually.isTrue(
+            Await.until(
                     "all members are asked", () -> nodes.subList(0, 5).stream().allMatch(RecordedNode::hasPassword));
             assertThat(stranger.hasPassword()).isFalse();
         }
@@ -108,7 +108,7 @@ class UnconfirmedMembersTest {
 
     @Test
     void oneAddressIsEnoughForAnOrdinaryCluster() {
-        try (RealCluster cluster = RealCluster.start(3, 3)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3)) {
             for (int i = 0; i < 6; i++) {
                 cluster.send(i, "CONFIG", "SET", "masterauth", "sesame");
             }

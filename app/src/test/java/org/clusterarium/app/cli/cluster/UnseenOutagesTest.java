@@ -9,11 +9,11 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -37,20 +37,20 @@ class UnseenOutagesTest {
     private Commands commands;
 
     @AutoClose
-    private RealRedis master;
+    private RedisProcess master;
 
     @AutoClose
-    private RealRedis replica;
+    private RedisProcess replica;
 
     @BeforeEach
     void start() {
         commands = new Commands(folder);
-        master = RealRedis.start(TestServer.REDIS_8);
-        replica = RealRedis.start(
+        master = RedisProcess.start(TestServer.REDIS_8);
+        replica = RedisProcess.start(
                 TestServer.REDIS_8,
                 "--replicaof",
                 master.address().host() + " " + master.address().port());
-        Eventually.isTrue(
+        Await.until(
                 "the replica is linked",
                 () -> said(replica, "INFO", "replication").contains("master_link_status:up"));
     }
@@ -60,12 +60,12 @@ class UnseenOutagesTest {
         admin.close();
     }
 
-    private String said(RealRedis server, String name, String... arguments) {
+    private String said(RedisProcess server, String name, String... arguments) {
         NodeReply reply = admin.ask(server.address(), NodeCommand.of(name, arguments));
         return reply.text().orElse("");
     }
 
-    private int check(RealRedis server, String... more) {
+    private int check(RedisProcess server, String... more) {
         return commands.execute(
                 Stream.concat(Stream.of("cluster", "check", server.address().hostAndPort()), Stream.of(more))
                         .toArray(String[]::new));
@@ -103,7 +103,7 @@ class UnseenOutagesTest {
     @Test
     void aReplicaThatIsLeftAloneTakesNoWrites() {
         master.kill();
-        Eventually.isTrue(
+        Await.until(
                 "it has lost its master",
                 () -> said(replica, "INFO", "replication").contains("master_link_status:down"));
         assertThat(check(replica)).as(commands.said()).isEqualTo(OUTAGE);
@@ -112,7 +112,7 @@ class UnseenOutagesTest {
 
     @Test
     void aUserWithoutAPasswordIsNotTheDefaultUser() {
-        for (RealRedis server : List.of(master, replica)) {
+        for (RedisProcess server : List.of(master, replica)) {
             said(server, "ACL", "SETUSER", "ann", "on", "nopass", "+@all");
             said(server, "ACL", "SETUSER", "bob", "on", ">secret", "+@all");
         }
@@ -124,7 +124,7 @@ class UnseenOutagesTest {
 
     @Test
     void whoMayNotSeeWhetherWritesAreRefusedIsToldSo() {
-        for (RealRedis server : List.of(master, replica)) {
+        for (RedisProcess server : List.of(master, replica)) {
             said(server, "ACL", "SETUSER", "ann", "on", ">secret", "+ping", "+cluster|nodes", "+cluster|info", "+role");
         }
         commands.set("REDISCLI_AUTH", "secret");

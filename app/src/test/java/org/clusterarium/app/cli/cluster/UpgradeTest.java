@@ -16,12 +16,12 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,7 @@ class UpgradeTest {
 
     private final ServerGateway admin =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
-    private final List<RealRedis> servers = new ArrayList<>();
+    private final List<RedisProcess> servers = new ArrayList<>();
     private Commands commands;
 
     @TempDir
@@ -49,12 +49,12 @@ class UpgradeTest {
         NEW.server();
         commands = new Commands(folder);
         for (int i = 0; i < 3; i++) {
-            servers.add(RealRedis.start("--save", "3600 1"));
+            servers.add(RedisProcess.start("--save", "3600 1"));
         }
         for (int i = 0; i < KEYS; i++) {
             send(servers.get(0), "SET", "key:" + i, "value");
         }
-        for (RealRedis replica : servers.subList(1, 3)) {
+        for (RedisProcess replica : servers.subList(1, 3)) {
             send(
                     replica,
                     "REPLICAOF",
@@ -67,27 +67,27 @@ class UpgradeTest {
     @AfterEach
     void stopServers() {
         admin.close();
-        servers.forEach(RealRedis::close);
+        servers.forEach(RedisProcess::close);
     }
 
-    private NodeReply send(RealRedis server, String name, String... words) {
+    private NodeReply send(RedisProcess server, String name, String... words) {
         return admin.send(server.address(), NodeCommand.of(name, words))
                 .toCompletableFuture()
                 .join();
     }
 
-    private NodeInfo info(RealRedis server) {
+    private NodeInfo info(RedisProcess server) {
         return NodeInfo.parse(send(server, "INFO").text().orElse(""));
     }
 
     private void awaitKeys() {
-        for (RealRedis server : servers) {
-            Eventually.isTrue("all have all keys", () -> info(server).keys() == KEYS);
+        for (RedisProcess server : servers) {
+            Await.until("all have all keys", () -> info(server).keys() == KEYS);
         }
     }
 
     /** The one that the question names first. */
-    private RealRedis named(String question) {
+    private RedisProcess named(String question) {
         return servers.stream()
                 .filter(server -> question.contains(server.address().hostAndPort()))
                 .min(Comparator.comparing(
@@ -97,7 +97,7 @@ class UpgradeTest {
 
     /** Stops it in order, and starts it with another version. */
     private String restart(String question, TestServer version, String... options) {
-        RealRedis server = named(question);
+        RedisProcess server = named(question);
         // a Sentinel refuses, and has nothing to save
         send(server, "SAVE");
         server.kill();
@@ -106,7 +106,7 @@ class UpgradeTest {
     }
 
     private String restartEmpty(String question) {
-        RealRedis server = named(question);
+        RedisProcess server = named(question);
         server.kill();
         try {
             Files.deleteIfExists(server.folder().resolve("dump.rdb"));
@@ -184,7 +184,7 @@ class UpgradeTest {
 
     @Test
     void aReplicaThatWouldDeleteKeysIsNotPromotedWithoutAQuestion() {
-        RealRedis small = servers.get(1);
+        RedisProcess small = servers.get(1);
         send(small, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
         send(small, "CONFIG", "SET", "maxmemory", "500kb");
         String successor = small.address().hostAndPort();
@@ -232,7 +232,7 @@ class UpgradeTest {
             return Operator.LEAVES;
         });
         commands.execute(first, "cluster", "maintenance", "--node-by-node", "--to-version", "8.0", "--yes", seed);
-        Eventually.isTrue(
+        Await.until(
                 "the master misses it",
                 () -> send(servers.get(0), "INFO").text().orElse("").contains("connected_slaves:1"));
 
@@ -254,10 +254,10 @@ class UpgradeTest {
                     folder.resolve("sentinel" + i),
                     "sentinel monitor shop 127.0.0.1 "
                             + servers.get(0).address().port() + " 1\nsentinel down-after-milliseconds shop 2000\n");
-            servers.add(RealRedis.startSentinel(file));
+            servers.add(RedisProcess.startSentinel(file));
         }
-        for (RealRedis sentinel : servers.subList(3, 5)) {
-            Eventually.isTrue("the Sentinels know all", () -> {
+        for (RedisProcess sentinel : servers.subList(3, 5)) {
+            Await.until("the Sentinels know all", () -> {
                 String told = send(sentinel, "INFO", "sentinel").text().orElse("");
                 return told.contains("slaves=2,sentinels=2");
             });

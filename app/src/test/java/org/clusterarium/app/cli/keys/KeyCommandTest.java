@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class KeyCommandTest {
     private Commands commands;
 
     @AutoClose
-    private RealCluster cluster;
+    private TestDeployment cluster;
 
     private String seed;
 
@@ -46,7 +46,7 @@ class KeyCommandTest {
     }
 
     private void start(TestServer server) {
-        cluster = RealCluster.start(server, 2, 0);
+        cluster = TestDeployment.cluster(server, 2, 0);
         seed = cluster.addresses().getFirst().hostAndPort();
     }
 
@@ -261,7 +261,7 @@ class KeyCommandTest {
             send("HSET", words.toArray(String[]::new));
         }
         cluster.everywhere("CONFIG", "SET", "slowlog-log-slower-than", "0");
-        Eventually.isTrue("a look is quick", () -> {
+        Await.until("a look is quick", () -> {
             cluster.everywhere("SLOWLOG", "RESET");
             run("cluster", "key", seed, "cart", "--show");
             assertThat(commands.out()).contains("hash, 118,000 fields", "First fields, as JSON");

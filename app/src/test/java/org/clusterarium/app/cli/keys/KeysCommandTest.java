@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,14 +55,14 @@ class KeysCommandTest {
         commands = new Commands(folder);
     }
 
-    private static void must(RealCluster cluster, List<String> words) {
+    private static void must(TestDeployment cluster, List<String> words) {
         NodeReply reply =
                 cluster.send(0, words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
         assertThat(reply).as(words.getFirst()).isNotInstanceOf(NodeReply.Error.class);
     }
 
     private static void many(
-            RealCluster cluster, String command, String key, int count, IntFunction<List<String>> item) {
+            TestDeployment cluster, String command, String key, int count, IntFunction<List<String>> item) {
         List<String> words = new ArrayList<>(List.of(command, key));
         for (int i = 0; i < count; i++) {
             words.addAll(item.apply(i));
@@ -71,7 +71,7 @@ class KeysCommandTest {
     }
 
     /** Every type in each of its forms. */
-    private static void fill(RealCluster cluster) {
+    private static void fill(TestDeployment cluster) {
         for (int i = 0; i < 100; i++) {
             must(cluster, List.of("SET", "text:" + i, "v".repeat(7 * i)));
             must(cluster, List.of("SET", "number:" + i, "1700000000" + i, "EX", "100000"));
@@ -104,7 +104,7 @@ class KeysCommandTest {
     @ParameterizedTest
     @EnumSource
     void sizesAreThoseOfMemoryUsage(TestServer server) throws IOException {
-        try (RealCluster cluster = RealCluster.start(server, 1, 1)) {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 1, 1)) {
             fill(cluster);
             if (server == TestServer.REDIS_8_8) {
                 for (int count : new int[] {3, 40, 900, 5_000}) {
@@ -133,7 +133,7 @@ class KeysCommandTest {
 
     /** The file of a server with some keys. */
     private Path saved(int keys) throws IOException {
-        try (RealCluster cluster = RealCluster.start(1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
             for (int i = 0; i < keys; i++) {
                 must(cluster, List.of("SET", "user:" + i + ":name", "somebody"));
             }
@@ -184,7 +184,7 @@ class KeysCommandTest {
 
     @Test
     void aMasterIsOnlyReadIfItIsNamed() throws IOException {
-        try (RealCluster cluster = RealCluster.start(2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             String first = cluster.addresses().getFirst().hostAndPort();
             String second = cluster.addresses().getLast().hostAndPort();
             assertThat(commands.execute("keys", "report", "--from", first)).isEqualTo(1);
@@ -200,7 +200,7 @@ class KeysCommandTest {
 
     @Test
     void aHeavySlotLeadsToAPlan() throws IOException {
-        try (RealCluster cluster = RealCluster.start(2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             for (int i = 0; i < 100; i++) {
                 cluster.send(0, "SET", "other:" + i, "1");
                 must(cluster, List.of("SET", "{b}" + i, "v".repeat(500)));
@@ -219,7 +219,7 @@ class KeysCommandTest {
 
     @Test
     void namesMayBeLong() throws IOException {
-        try (RealCluster cluster = RealCluster.start(1, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
             String name = "a long name with many words and letters that goes on until here:";
             for (int i = 0; i < 5_000; i++) {
                 must(cluster, List.of("SET", name + i, "1"));

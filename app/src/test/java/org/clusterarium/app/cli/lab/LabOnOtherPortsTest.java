@@ -11,8 +11,6 @@ import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.session.FreePorts;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TakenPorts;
 import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -22,6 +20,7 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.ReplicationTwin;
 import org.clusterarium.simulator.twin.Twin;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,8 @@ class LabOnOtherPortsTest {
 
     /** Other tests use port 7000 at the same time, so the test takes a port of its own. */
     private static LabOptions withTakenPort(int masters, int replicas, int sentinels) {
-        return new LabOptions(3, masters, replicas, RealRedis.freePort(), 1_000, "redis-7.0", sentinels);
+        return new LabOptions(
+                3, masters, replicas, org.clusterarium.testservers.FreePorts.next(10), 1_000, "redis-7.0", sentinels);
     }
 
     @Test
@@ -43,10 +43,10 @@ class LabOnOtherPortsTest {
         AtomicInteger told = new AtomicInteger();
         try (var _ = new TakenPorts(options);
                 LabSession lab = FreePorts.start("test", options, told::set)) {
-            Eventually.isTrue("the other port is told", () -> told.get() != 0);
+            Await.until("the other port is told", () -> told.get() != 0);
             assertThat(told.get()).isEqualTo(lab.addresses().getFirst().port()).isNotEqualTo(options.basePort());
             ClusterSession cluster = lab.cluster();
-            Eventually.isTrue("the lab is whole", () -> Completeness.isWhole(cluster.latest()));
+            Await.until("the lab is whole", () -> Completeness.isWhole(cluster.latest()));
             assertThat(Twin.of(cluster.latest(), Map.of()).hosts())
                     .as("a simulation tells hosts apart by their addresses")
                     .extracting(Host::address)
@@ -56,13 +56,13 @@ class LabOnOtherPortsTest {
             lab.inject(new Fault.Partition(List.of("host01")))
                     .toCompletableFuture()
                     .join();
-            Eventually.isTrue(
+            Await.until(
                     "a replica takes over",
                     () -> cluster.timeline().events(0, Long.MAX_VALUE).stream()
                             .anyMatch(TraceEvent.Promoted.class::isInstance));
             lab.inject(new Fault.HealAll()).toCompletableFuture().join();
 
-            Eventually.isTrue(
+            Await.until(
                     "the writes are checked",
                     () -> cluster.latest().probe().lost().isPresent());
             assertThat(cluster.latest().probe().lost().getAsLong()).isPositive();
@@ -73,7 +73,7 @@ class LabOnOtherPortsTest {
     void eachSentinelIsShownRecordedAndSimulatedOnItsOwnHost() throws Exception {
         try (LabSession lab = FreePorts.start("test", withTakenPort(1, 2, 3).onFreePorts(), port -> {})) {
             ClusterSession cluster = lab.cluster();
-            Eventually.isTrue(
+            Await.until(
                     "all Sentinels answer",
                     () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().sentinels().answering().size() == 3);
@@ -104,7 +104,7 @@ class LabOnOtherPortsTest {
         try (var _ = new TakenPorts(LabOptions.DEFAULT)) {
             Thread run = Thread.ofPlatform().start(() -> commands.execute("lab", "run"));
             try {
-                Eventually.isTrue(commands::said, () -> commands.out().contains("Connect with"));
+                Await.until(commands::said, () -> commands.out().contains("Connect with"));
             } finally {
                 run.interrupt();
                 run.join();

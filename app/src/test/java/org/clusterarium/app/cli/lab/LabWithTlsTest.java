@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabTls;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ class LabWithTlsTest {
 
     /** The check also compares each address with the names in the certificate. */
     private void awaitHealthy(String kind, NodeAddress seed) {
-        Eventually.isTrue(
+        Await.until(
                 commands::said,
                 () -> commands.execute(
                                 kind,

@@ -20,11 +20,11 @@ import org.clusterarium.app.cli.ClusterariumCommand;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.session.Environment;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.MigratingCluster;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +48,7 @@ class OperationCommandTest {
 
     @Test
     void slotsMoveUnderWritesByReshardPlanFileAndRebalanceAndNothingIsLost() throws IOException {
-        try (RealCluster cluster = RealCluster.start(3, 1);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
                 Writer writer = new Writer(cluster)) {
             String seed = seed(cluster, 0);
             String target = id(cluster, 2);
@@ -119,8 +119,8 @@ class OperationCommandTest {
         }
     }
 
-    private void assertWhole(RealCluster cluster, String seed) throws IOException {
-        Eventually.isTrue(
+    private void assertWhole(TestDeployment cluster, String seed) throws IOException {
+        Await.until(
                 "all nodes agree", () -> execute("cluster", "check", seed, "--accept", "MasterWithoutReplica") == 0);
         for (Path journal : OperationJournals.in(folder.resolve("state/operations"))) {
             assertThat(JournalFile.read(journal).state().phase()).isIn(OperationPhase.DONE, OperationPhase.CANCELLED);
@@ -130,7 +130,7 @@ class OperationCommandTest {
         }
     }
 
-    private static long keysOfMasters(RealCluster cluster) {
+    private static long keysOfMasters(TestDeployment cluster) {
         long keys = 0;
         for (int i = 0; i < 3; i++) {
             keys += ((NodeReply.Int) cluster.send(i, "DBSIZE")).value();
@@ -138,15 +138,15 @@ class OperationCommandTest {
         return keys;
     }
 
-    private static String seed(RealCluster cluster, int server) {
+    private static String seed(TestDeployment cluster, int server) {
         return cluster.server(server).address().hostAndPort();
     }
 
-    private static String id(RealCluster cluster, int server) {
+    private static String id(TestDeployment cluster, int server) {
         return cluster.send(server, "CLUSTER", "MYID").text().orElseThrow();
     }
 
-    private static int slots(RealCluster cluster, int server) {
+    private static int slots(TestDeployment cluster, int server) {
         String nodes = cluster.send(server, "CLUSTER", "NODES").text().orElseThrow();
         return org.clusterarium.model.parse.ClusterNodesParser.parse(nodes)
                 .node(new org.clusterarium.model.topology.NodeId(id(cluster, server)))
@@ -180,7 +180,7 @@ class OperationCommandTest {
         private final Thread thread;
         private volatile Throwable failure = new IllegalStateException("it is still writing");
 
-        Writer(RealCluster cluster) {
+        Writer(TestDeployment cluster) {
             client = RedisClusterClient.create(
                     RedisURI.create("127.0.0.1", cluster.server(0).address().port()));
             commands = client.connect().sync();

@@ -17,10 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.LyingProxy;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -36,6 +33,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.OperatorConnection;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,7 +121,7 @@ class DroppedStepsTest {
         RESET(PlanStep.Reset.class, "CLUSTER RESET", on -> new PlanStep.Reset(on.id(REPLICA), true)),
         DROP_COPIES(PlanStep.DropCopies.class, "FLUSHALL", on -> {
             on.send(SPARE, "CLUSTER ADDSLOTSRANGE 0 16383");
-            Eventually.isTrue(
+            Await.until(
                     "the spare takes a key",
                     () -> on.send(SPARE, "SET " + KEY + " 1").isOk());
             return new PlanStep.DropCopies(on.id(SPARE), true, List.of(on.id(0), on.id(1), on.id(2)));
@@ -165,7 +165,7 @@ class DroppedStepsTest {
         }
     }
 
-    private record Servers(RealCluster cluster, List<NodeAddress> addresses) {
+    private record Servers(TestDeployment cluster, List<NodeAddress> addresses) {
         NodeReply send(int server, String line) {
             return DroppedStepsTest.send(addresses.get(server), line);
         }
@@ -232,19 +232,19 @@ class DroppedStepsTest {
         return start.get();
     }
 
-    private static RealRedis server(String... options) {
-        return alone(() -> RealRedis.start(options));
+    private static RedisProcess server(String... options) {
+        return alone(() -> RedisProcess.start(options));
     }
 
-    private static RealCluster cluster(int replicas) {
-        return alone(() -> RealCluster.start(3, replicas, "--cluster-node-timeout", "15000"));
+    private static TestDeployment cluster(int replicas) {
+        return alone(() -> TestDeployment.cluster(3, replicas, "--cluster-node-timeout", "15000"));
     }
 
     @ParameterizedTest
     @EnumSource
     void inACluster(InCluster row, @TempDir Path folder) throws Exception {
-        try (RealCluster cluster = cluster(1);
-                RealRedis spare = server("--cluster-enabled", "yes")) {
+        try (TestDeployment cluster = cluster(1);
+                RedisProcess spare = server("--cluster-enabled", "yes")) {
             Servers servers = new Servers(
                     cluster,
                     Stream.concat(cluster.addresses().stream(), Stream.of(spare.address()))
@@ -261,12 +261,12 @@ class DroppedStepsTest {
     @ParameterizedTest
     @EnumSource
     void withASentinel(WithSentinel row, @TempDir Path folder) throws Exception {
-        try (RealRedis master = server();
-                RealRedis replica = replicaOf(master);
-                RealRedis second = replicaOf(master);
-                RealRedis other = server();
-                RealRedis sentinel = sentinelOf(master, folder)) {
-            Eventually.isTrue(
+        try (RedisProcess master = server();
+                RedisProcess replica = replicaOf(master);
+                RedisProcess second = replicaOf(master);
+                RedisProcess other = server();
+                RedisProcess sentinel = sentinelOf(master, folder)) {
+            Await.until(
                     "the Sentinel has watched both replicas for a while",
                     () -> send(sentinel.address(), "SENTINEL REPLICAS shop").items().stream()
                                     .filter(one -> Long.parseLong(one.fields()
@@ -280,23 +280,23 @@ class DroppedStepsTest {
                     row.dropped,
                     row.line,
                     Stream.of(master, replica, sentinel, second, other)
-                            .map(RealRedis::address)
+                            .map(RedisProcess::address)
                             .toList(),
                     folder);
         }
     }
 
-    private static RealRedis sentinelOf(RealRedis master, Path folder) throws IOException {
+    private static RedisProcess sentinelOf(RedisProcess master, Path folder) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("sentinel.conf"),
                 "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 1\n");
-        return alone(() -> RealRedis.startSentinel(file));
+        return alone(() -> RedisProcess.startSentinel(file));
     }
 
-    private static RealRedis replicaOf(RealRedis master) {
-        RealRedis replica = server(
+    private static RedisProcess replicaOf(RedisProcess master) {
+        RedisProcess replica = server(
                 "--replicaof", "127.0.0.1", Integer.toString(master.address().port()));
-        Eventually.isTrue(
+        Await.until(
                 "the replica follows",
                 () -> send(replica.address(), "INFO").exact().contains("master_link_status:up"));
         return replica;
@@ -304,8 +304,8 @@ class DroppedStepsTest {
 
     @Test
     void aDetach(@TempDir Path folder) throws Exception {
-        try (RealRedis master = server();
-                RealRedis replica = replicaOf(master)) {
+        try (RedisProcess master = server();
+                RedisProcess replica = replicaOf(master)) {
             assertOkOnlyIfDone(
                     "REPLICAOF", "cluster remove-node {0} {1}", List.of(master.address(), replica.address()), folder);
         }
@@ -313,8 +313,8 @@ class DroppedStepsTest {
 
     @Test
     void anImport(@TempDir Path folder) throws Exception {
-        try (RealCluster cluster = cluster(0);
-                RealRedis source = server()) {
+        try (TestDeployment cluster = cluster(0);
+                RedisProcess source = server()) {
             send(source.address(), "SET " + KEY + " 1");
             List<NodeAddress> servers = Stream.concat(cluster.addresses().stream(), Stream.of(source.address()))
                     .toList();
@@ -325,7 +325,7 @@ class DroppedStepsTest {
 
     @Test
     void aRestore(@TempDir Path folder) throws Exception {
-        try (RealCluster cluster = cluster(0)) {
+        try (TestDeployment cluster = cluster(0)) {
             cluster.send(0, "SET", KEY, "1");
             Path backup = folder.resolve("backup");
             assertThat(new Commands(folder)

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.engine.history.Http;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,8 +74,8 @@ class WatchCommandTest {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
     void aFailedMasterIsAnnouncedRecordedAndServed() throws Exception {
         Commands watch = new Commands(folder);
-        try (RealRedis master = RealRedis.start("--requirepass", "se same", "--repl-diskless-sync-delay", "0");
-                RealRedis replica = RealRedis.start(
+        try (RedisProcess master = RedisProcess.start("--requirepass", "se same", "--repl-diskless-sync-delay", "0");
+                RedisProcess replica = RedisProcess.start(
                         "--requirepass",
                         "se same",
                         "--masterauth",
@@ -82,8 +83,8 @@ class WatchCommandTest {
                         "--replicaof",
                         "127.0.0.1",
                         "" + master.address().port())) {
-            Eventually.isTrue("the replica follows", () -> replica.log().contains("Finished with success"));
-            String collector = "127.0.0.1:" + RealRedis.freePort();
+            Await.until("the replica follows", () -> replica.log().contains("Finished with success"));
+            String collector = "127.0.0.1:" + FreePorts.next(1);
             String name = master.address().hostAndPort();
             Path file =
                     secrets("password=wrong\norders.password=se same\nwebhook=" + hook("/hook") + "\n", "rw-------");
@@ -96,15 +97,15 @@ class WatchCommandTest {
                             "--listen",
                             collector));
             try {
-                Eventually.isTrue(watch::said, () -> watch.out().contains("orders: At risk."));
+                Await.until(watch::said, () -> watch.out().contains("orders: At risk."));
                 assertThat(Http.post("http://" + collector + "/metrics", "text/plain", ""))
                         .contains("clusterarium_state{deployment=\"orders\",state=\"at_risk\"} 1\n")
                         .contains("redis_connected_slaves{deployment=\"orders\",addr=\"" + name + "\"} 1\n");
 
                 master.kill();
-                Eventually.isTrue(watch::said, () -> !outages().isEmpty());
+                Await.until(watch::said, () -> !outages().isEmpty());
                 master.startAgain();
-                Eventually.isTrue(watch::said, () -> outages().size() > 1);
+                Await.until(watch::said, () -> outages().size() > 1);
 
                 assertThat(outages())
                         .extracting(news -> news.path("event").asText())
@@ -112,7 +113,7 @@ class WatchCommandTest {
                 assertThat(outages().getLast().path("text").asText())
                         .contains("Master " + name + " failed. Clients could not write for ");
                 String id = outages().getLast().path("id").asText();
-                Eventually.isTrue(
+                Await.until(
                         commands::said,
                         () -> commands.execute("incident", "show", id, "--from", "http://" + collector) == 0
                                 && commands.out().contains("orders  Outage, resolved after"));

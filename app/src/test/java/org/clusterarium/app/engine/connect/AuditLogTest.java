@@ -19,7 +19,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -27,6 +26,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,7 +37,7 @@ class AuditLogTest {
 
     @Test
     void everyChangeIsWrittenDownWithItsOutcomeAndWithoutSecrets(@TempDir Path folder) throws IOException {
-        try (RealRedis server = RealRedis.start()) {
+        try (RedisProcess server = RedisProcess.start()) {
             ConnectionSettings settings =
                     ConnectionSettings.to("shop", List.of(server.address())).withLabel(ConnectionLabel.STAGE);
             AuditLog audit = new AuditLog(folder, settings, "ann", NOON);
@@ -96,7 +96,7 @@ class AuditLogTest {
 
     @Test
     void commandsThatLeaveTogetherAreOneLineAndReadingOnesAreNone(@TempDir Path folder) throws IOException {
-        try (RealRedis server = RealRedis.start()) {
+        try (RedisProcess server = RedisProcess.start()) {
             ConnectionSettings settings = ConnectionSettings.to("shop", List.of(server.address()));
             AuditLog audit = new AuditLog(folder, settings, "ann", NOON);
             try (RemoteSession session = Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, audit)) {
@@ -162,7 +162,7 @@ class AuditLogTest {
         }
     }
 
-    private static void send(RemoteSession session, RealRedis server, String name, String... arguments) {
+    private static void send(RemoteSession session, RedisProcess server, String name, String... arguments) {
         assertThat(session.gateway()
                         .send(server.address(), NodeCommand.of(name, arguments))
                         .toCompletableFuture()

@@ -10,8 +10,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
@@ -21,6 +19,8 @@ import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 class KeyRelayTest {
     private static final NodeReply NONE = new NodeReply.Int(0);
 
-    private static RealCluster cluster;
+    private static TestDeployment cluster;
     private static ServerGateway gateway;
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.start(2, 0);
+        cluster = TestDeployment.cluster(2, 0);
         gateway = new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION);
     }
 
@@ -110,7 +110,7 @@ class KeyRelayTest {
         cluster.send(0, "PEXPIRE", "{b}mortal", "100000");
         cluster.send(0, "RPUSH", "{b}list", "1", "2");
         // on a busy machine the servers can seem far away for a moment
-        Eventually.isTrue("the servers are near enough", () -> canRelay(gateway.forSteps()));
+        Await.until("the servers are near enough", () -> canRelay(gateway.forSteps()));
         assertThat(gateway.forSteps()
                         .canRelay(source(), NodeAddress.of("127.0.0.1", 1))
                         .toCompletableFuture()

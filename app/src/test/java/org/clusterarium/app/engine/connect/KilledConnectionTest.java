@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 
 /** In each failover, Sentinels close the connections of all clients of the new master. */
@@ -26,7 +26,7 @@ class KilledConnectionTest {
     @Test
     void aServerThatClosesConnectionsNeverSeemsToHang() throws IOException {
         List<NodeCommand> poll = Collections.nCopies(3, NodeCommand.of("PING"));
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,

@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 
 /** What leaves the process is read from the socket, whatever the code believes to have sent. */
@@ -183,7 +183,7 @@ class ModeAtTheSocketTest {
     }
 
     private static Set<String> whatStepsSend(ConnectionMode mode, List<NodeCommand> commands) {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 TcpProxy proxy = TcpProxy.to(server.address());
                 ServerGateway gateway = new ServerGateway(mode, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (NodeCommand command : commands) {
@@ -199,7 +199,7 @@ class ModeAtTheSocketTest {
 
     /** Tries every command that the server knows, in several spellings, and tricks; returns what reached the socket. */
     private static Set<String> whatLeaves(ConnectionMode mode) {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway admin =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             send(admin, server.address(), "SET", "key", "value");
@@ -329,7 +329,7 @@ class ModeAtTheSocketTest {
 
     @Test
     void aCommandThatCannotBeRecordedIsNotSent() {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 TcpProxy proxy = TcpProxy.to(server.address());
                 ServerGateway gateway = new ServerGateway(
                         GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.DEFAULT)

@@ -8,9 +8,10 @@ import java.util.List;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.keys.KeyReading;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,8 +30,8 @@ class RdbDownloadTest {
     }
 
     private static boolean writesFile(TestServer server, String isDiskless, long largeBytes) throws IOException {
-        int port = RealRedis.freePort();
-        try (RealRedis redis = RealRedis.startAt(server, "127.0.0.1", port, "--repl-diskless-sync", isDiskless)) {
+        int port = FreePorts.next(1);
+        try (RedisProcess redis = RedisProcess.startAt(server, "127.0.0.1", port, "--repl-diskless-sync", isDiskless)) {
             GatewayOptions options =
                     GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT);
             try (DirectSocket socket = DirectSocket.open(options, redis.address())) {

@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 
 class ServerGatewayTest {
@@ -28,7 +29,7 @@ class ServerGatewayTest {
 
     @Test
     void everyShapeOfReplyArrives() {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway gateway = gateway(ConnectionMode.LAB, SecretSupplier.NONE)) {
             NodeAddress node = server.address();
             assertThat(send(gateway, node, "SET", "key", "value")).isEqualTo(NodeReply.Text.of("OK"));
@@ -49,7 +50,7 @@ class ServerGatewayTest {
 
     @Test
     void anObservingConnectionSendsNothingButItsList() {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway gateway = gateway(ConnectionMode.OBSERVE, SecretSupplier.NONE)) {
             assertThat(send(gateway, server.address(), "DBSIZE")).isEqualTo(new NodeReply.Int(0));
             assertThatThrownBy(() -> send(gateway, server.address(), "SET", "key", "value"))
@@ -64,7 +65,7 @@ class ServerGatewayTest {
     void thePasswordComesFromTheSupplierAndItsLackIsAnAnswer() {
         SecretSupplier known = node -> Optional.of(new NodeSecret(Optional.empty(), "sesame".toCharArray()));
         SecretSupplier wrong = node -> Optional.of(new NodeSecret(Optional.empty(), "wrong".toCharArray()));
-        try (RealRedis server = RealRedis.start("--requirepass", "sesame");
+        try (RedisProcess server = RedisProcess.start("--requirepass", "sesame");
                 ServerGateway with = gateway(ConnectionMode.OBSERVE, known);
                 ServerGateway without = gateway(ConnectionMode.OBSERVE, SecretSupplier.NONE);
                 ServerGateway mistaken = gateway(ConnectionMode.OBSERVE, wrong)) {
@@ -83,19 +84,19 @@ class ServerGatewayTest {
     @Test
     void aDeadNodeIsAnAnswerAndItsReturnIsNoticed() {
         try (ServerGateway gateway = gateway(ConnectionMode.LAB, SecretSupplier.NONE)) {
-            int port = RealRedis.freePort();
+            int port = FreePorts.next(1);
             NodeAddress node = NodeAddress.of("127.0.0.1", port);
             assertThat(send(gateway, node, "PING"))
                     .isEqualTo(new NodeReply.Unreachable("connection refused", TroubleKind.REFUSED));
-            try (RealRedis server = RealRedis.startOn(port)) {
-                Eventually.isTrue(
+            try (RedisProcess server = RedisProcess.startOn(port)) {
+                Await.until(
                         "the node answers", () -> send(gateway, node, "PING").answered());
                 server.kill();
-                Eventually.isTrue(
+                Await.until(
                         "the node is missed", () -> !send(gateway, node, "PING").answered());
             }
-            try (RealRedis again = RealRedis.startOn(port)) {
-                Eventually.isTrue(
+            try (RedisProcess again = RedisProcess.startOn(port)) {
+                Await.until(
                         "the node answers again",
                         () -> send(gateway, again.address(), "PING").answered());
             }

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -25,6 +24,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Certificates;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,8 +172,8 @@ class SocketTransportTest {
                 AddressMap.EMPTY,
                 Tunnel.NONE,
                 ExchangeListener.NONE);
-        try (RealRedis server = RealRedis.startEncrypted(made, "redis.example");
-                RealRedis plain = RealRedis.start();
+        try (RedisProcess server = RedisProcess.startEncrypted(made, "redis.example");
+                RedisProcess plain = RedisProcess.start();
                 SocketTransport transport = new SocketTransport(options)) {
             assertThat(inTurn(transport, server.address(), 2).join())
                     .containsExactly(NodeReply.Text.of("0"), NodeReply.Text.of("1"));

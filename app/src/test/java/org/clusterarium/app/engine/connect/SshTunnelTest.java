@@ -23,13 +23,13 @@ import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -44,7 +44,7 @@ public class SshTunnelTest {
         try (java.io.OutputStream out = Files.newOutputStream(keyFile)) {
             OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(userKey, "test", null, out);
         }
-        try (RealCluster cluster = RealCluster.start(2, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 SshServer server = server(0, hostKey, userKey)) {
             Path known = knownHosts(folder, server.getPort(), hostKey);
             ConnectionSettings settings =
@@ -56,12 +56,12 @@ public class SshTunnelTest {
                     SecretSupplier.NONE,
                     new SshTunnel(byKey, Optional::empty),
                     Audits.inTemporaryFolder(settings))) {
-                Eventually.isTrue("both nodes answer", () -> reachable(session) == 2);
+                Await.until("both nodes answer", () -> reachable(session) == 2);
                 assertThat(server.getActiveSessions()).hasSize(1);
 
                 server.getActiveSessions().forEach(open -> open.close(true));
                 long before = session.latest().timeMicros();
-                Eventually.isTrue(
+                Await.until(
                         "both nodes answer again",
                         () -> session.latest().timeMicros() > before + 1_000_000
                                 && reachable(session) == 2

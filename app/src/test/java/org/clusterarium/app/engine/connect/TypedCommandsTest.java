@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.console.CommandInfo;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -19,6 +18,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,7 +53,7 @@ class TypedCommandsTest {
     @ParameterizedTest
     @EnumSource(TestServer.class)
     void aReadOnlyConnectionRefusesOnlyWhatChangesSomething(TestServer kind) {
-        try (RealRedis server = RealRedis.start(kind);
+        try (RedisProcess server = RedisProcess.start(kind);
                 ServerGateway gateway = gateway(ConnectionMode.OBSERVE, ExchangeListener.NONE)) {
             CommandTable table = table(gateway, server);
             Set<String> refused = new TreeSet<>();
@@ -80,7 +80,7 @@ class TypedCommandsTest {
     @Test
     void aReadOnlyConnectionReadsValuesAndLogsKeepOnlyTheirSize() {
         RecentCommands log = new RecentCommands(() -> 0, "");
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway gateway = gateway(ConnectionMode.OBSERVE, log)) {
             CommandTable table = table(gateway, server);
             try (ClusterGateway typed = gateway.typed(table::traits)) {
@@ -99,7 +99,7 @@ class TypedCommandsTest {
     @Test
     @Timeout(60)
     void closingEndsACommandThatWaitsAndNothingElse() {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway gateway = gateway(ConnectionMode.LAB, ExchangeListener.NONE)) {
             ClusterGateway typed = gateway.typed(command -> Set.of());
             CompletableFuture<NodeReply> reply = typed.send(server.address(), NodeCommand.of("BLPOP", "k", "0"))
@@ -111,7 +111,7 @@ class TypedCommandsTest {
         }
     }
 
-    private static void awaitBlocked(ServerGateway gateway, RealRedis server, int clients) {
+    private static void awaitBlocked(ServerGateway gateway, RedisProcess server, int clients) {
         String info = "";
         while (!info.contains("blocked_clients:" + clients)) {
             info = gateway.ask(server.address(), NodeCommand.of("INFO", "clients"))
@@ -125,7 +125,7 @@ class TypedCommandsTest {
                 .withListener(listener));
     }
 
-    private static CommandTable table(ServerGateway gateway, RealRedis server) {
+    private static CommandTable table(ServerGateway gateway, RedisProcess server) {
         List<NodeReply> replies = gateway.sendAll(server.address(), CommandTable.QUESTIONS)
                 .toCompletableFuture()
                 .join();

@@ -25,8 +25,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.connect.SshTunnelTest;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
@@ -46,6 +44,8 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,7 +152,7 @@ class ForeignHistoryTest {
 
     @Test
     void prometheusTellsFiguresOfTheCollectorAndOfExporters() throws Exception {
-        int port = RealRedis.freePort();
+        int port = FreePorts.next(1);
         Process prometheus = prometheus(port);
         try {
             History history = from("http://127.0.0.1:" + port, Tunnel.NONE, FIRST, SECOND);
@@ -206,7 +206,7 @@ class ForeignHistoryTest {
                 "--config.file=prometheus.yml",
                 "--storage.tsdb.path=data",
                 "--web.listen-address=127.0.0.1:" + port);
-        Eventually.isTrue("Prometheus is ready", () -> {
+        Await.until("Prometheus is ready", () -> {
             try {
                 return Http.post("http://127.0.0.1:" + port + "/api/v1/labels", Map.of())
                         .contains("tcp_port");

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,8 @@ class DisturbedMigrationsTest {
         List<Throwable> failures = new ArrayList<>();
         for (long first = SEED; first < SEED + ROUNDS; first += ROUNDS_PER_PAIR) {
             Random random = new Random(mixed(first));
-            try (Servers one = servers(random);
-                    Servers other = servers(random)) {
+            try (MigrationServers one = servers(random);
+                    MigrationServers other = servers(random)) {
                 for (long seed = first; seed < Math.min(first + ROUNDS_PER_PAIR, SEED + ROUNDS); seed++) {
                     boolean isTurned = seed % 2 == 0;
                     new Round(seed, isTurned ? one : other, isTurned ? other : one).run();
@@ -68,14 +68,14 @@ class DisturbedMigrationsTest {
         return new SplittableRandom(seed).nextLong();
     }
 
-    private Servers servers(Random random) throws IOException {
+    private MigrationServers servers(Random random) throws IOException {
         TestServer version = List.of(TestServer.REDIS_7, TestServer.VALKEY_9, TestServer.REDIS_8_6)
                 .get(random.nextInt(3));
         return switch (random.nextInt(8)) {
-            case 0, 1, 2 -> Servers.single(version);
-            case 3, 4, 5 -> Servers.withSentinel(version, folder);
-            case 6 -> Servers.cluster(version, 2, false);
-            default -> Servers.cluster(version, 3, true, "--cluster-node-timeout", "1500");
+            case 0, 1, 2 -> MigrationServers.single(version);
+            case 3, 4, 5 -> MigrationServers.withSentinel(version);
+            case 6 -> MigrationServers.cluster(version, 2, false);
+            default -> MigrationServers.cluster(version, 3, true, "--cluster-node-timeout", "1500");
         };
     }
 
@@ -83,20 +83,20 @@ class DisturbedMigrationsTest {
     private final class Round {
         private final long seed;
         private final Random random;
-        private final Servers source;
-        private final Servers target;
+        private final MigrationServers source;
+        private final MigrationServers target;
         private final Path state = folder.resolve("state");
         private final Path migrations = state.resolve("migrations");
         private final List<String> story = new ArrayList<>();
         private Running running;
         private long differences;
 
-        Round(long seed, Servers source, Servers target) {
+        Round(long seed, MigrationServers source, MigrationServers target) {
             this.seed = seed;
             this.random = new Random(mixed(seed));
             this.source = source;
             this.target = target;
-            for (Servers side : List.of(source, target)) {
+            for (MigrationServers side : List.of(source, target)) {
                 side.masters().forEach(master -> side.at(master, "FLUSHALL"));
                 story.add(side.version() + "/" + side.all().size() + (side.isCluster() ? "c" : ""));
             }
@@ -134,7 +134,7 @@ class DisturbedMigrationsTest {
                     + (Pace.millis() - began) + " ms");
         }
 
-        private void switchTo(Servers side, Writer writer) {
+        private void switchTo(MigrationServers side, Writer writer) {
             running.switchOver();
             writer.use(side);
             story.add("switch " + running.status().pauseMillis().orElseThrow());
@@ -149,7 +149,7 @@ class DisturbedMigrationsTest {
         }
 
         private void disturb(Writer writer) throws Exception {
-            Servers side = random.nextBoolean() ? source : target;
+            MigrationServers side = random.nextBoolean() ? source : target;
             List<Disturbance> possible = new ArrayList<>(
                     List.of(Disturbance.STOP, Disturbance.CUT_CONNECTIONS, Disturbance.CUT_CONNECTIONS));
             possible.addAll(random.nextInt(3) == 0 ? List.of(Disturbance.KILL_PROGRAM) : List.of());
@@ -204,7 +204,7 @@ class DisturbedMigrationsTest {
                             "CLUSTERARIUM_CONFIG_DIR", folder.toString(), "CLUSTERARIUM_STATE_DIR", state.toString()));
             Process program = builder.start();
             try {
-                Eventually.isTrue(
+                Await.until(
                         () -> "the program works: " + contentOf(output.toFile()),
                         () -> contentOf(output.toFile()).matches("(?s).*(Copying to|Comparing all| follows ).*"));
                 writer.awaitWrites(random.nextInt(60));

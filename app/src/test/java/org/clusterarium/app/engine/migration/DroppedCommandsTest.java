@@ -21,16 +21,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DroppedCommandsTest {
     private static final String SWITCH = "migrate OLD NEW --switch --replace-target";
 
-    private Servers old;
-    private Servers young;
+    private MigrationServers old;
+    private MigrationServers young;
     private Commands commands;
     private UnaryOperator<String> repliesOfOld = UnaryOperator.identity();
 
     @BeforeEach
     void start(@TempDir Path folder) {
         commands = new Commands(folder);
-        old = Servers.single(TestServer.REDIS_7);
-        young = Servers.single(TestServer.REDIS_7);
+        old = MigrationServers.single(TestServer.REDIS_7);
+        young = MigrationServers.single(TestServer.REDIS_7);
         old.run("SET text a; SET other b; RPUSH list a b");
         old.ask("FUNCTION", "LOAD", "#!lua name=library\nredis.register_function('one', function() return 1 end)");
         young.run("SET stale a");
@@ -38,7 +38,7 @@ class DroppedCommandsTest {
 
     @AfterEach
     void end() throws Exception {
-        for (Servers side : new Servers[] {old, young}) {
+        for (MigrationServers side : new MigrationServers[] {old, young}) {
             if (side != null) {
                 side.close();
             }
@@ -124,7 +124,7 @@ class DroppedCommandsTest {
         runDropping("APPEND", SWITCH);
 
         assertThat(commands.said()).contains("All keys are compared again", "[OK]");
-        assertThat(Servers.words(young.ask("GET", "text"))).isEqualTo("ab");
+        assertThat(MigrationServers.words(young.ask("GET", "text"))).isEqualTo("ab");
     }
 
     @ParameterizedTest

@@ -28,25 +28,25 @@ class MigrateJobTest {
         commands = new Commands(folder);
     }
 
-    private int migrate(Servers source, Servers target, String options) {
+    private int migrate(MigrationServers source, MigrationServers target, String options) {
         return commands.execute(("migrate " + source.address() + " " + target.address() + " " + options)
                 .strip()
                 .split(" "));
     }
 
-    private void refused(Servers source, Servers target, String options, String... words) {
+    private void refused(MigrationServers source, MigrationServers target, String options, String... words) {
         assertThat(migrate(source, target, options)).as(commands.said()).isOne();
         assertThat(commands.err()).contains(words);
     }
 
-    private void done(Servers source, Servers target, String options) {
+    private void done(MigrationServers source, MigrationServers target, String options) {
         assertThat(migrate(source, target, options)).as(commands.said()).isZero();
     }
 
     @Test
     void fromSentinelsToAClusterAndBack() throws Exception {
-        try (Servers old = Servers.withSentinel(TestServer.REDIS_7, folder);
-                Servers cluster = Servers.cluster(TestServer.VALKEY_9, 2, false)) {
+        try (MigrationServers old = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers cluster = MigrationServers.cluster(TestServer.VALKEY_9, 2, false)) {
             old.run("RPUSH list a b; SET text x EX 9000; SELECT 3; SET other 1");
             refused(
                     old,
@@ -62,7 +62,7 @@ class MigrateJobTest {
             assertThat(commands.out()).contains("Switched to", "Writes were paused for");
             assertThat(cluster.content()).hasSize(2).isEqualTo(old.content());
             assertThat(cluster.masters().stream()
-                            .map(master -> Servers.words(cluster.at(master, "DBSIZE")))
+                            .map(master -> MigrationServers.words(cluster.at(master, "DBSIZE")))
                             .mapToInt(Integer::parseInt)
                             .sum())
                     .isEqualTo(2);
@@ -79,7 +79,8 @@ class MigrateJobTest {
 
             done(old, cluster, "--yes --finish --reopen");
             cluster.run("SET open 1");
-            assertThat(Servers.words(old.ask("ACL", "USERS")) + Servers.words(cluster.ask("ACL", "USERS")))
+            assertThat(MigrationServers.words(old.ask("ACL", "USERS"))
+                            + MigrationServers.words(cluster.ask("ACL", "USERS")))
                     .isEqualTo("(default)(default)");
             assertThat(folder.resolve("state/migrations")).isEmptyDirectory();
         }
@@ -87,8 +88,8 @@ class MigrateJobTest {
 
     @Test
     void itRefusesWhatWouldLoseDataAndChangesNothing() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run("SETRANGE large 8000000 x");
             target.run("SET mine 1");
             refused(source, source, "--yes", "the same deployment");
@@ -107,8 +108,8 @@ class MigrateJobTest {
 
     @Test
     void passwordsAndRightsAreNamed() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run("HSET hash a 1");
             target.run("ACL SETUSER default -restore; CONFIG SET requirepass right-secret");
             commands.set("REDISCLI_AUTH", "wrong-secret");
@@ -128,9 +129,9 @@ class MigrateJobTest {
 
     @Test
     void aSourceWithoutReplicationIsScannedAndNeedsStoppedWrites() throws Exception {
-        try (Servers source = Servers.single(
+        try (MigrationServers source = MigrationServers.single(
                         TestServer.REDIS_7, "--rename-command", "PSYNC", "", "--rename-command", "ACL", "");
-                Servers target = Servers.single(TestServer.VALKEY_9)) {
+                MigrationServers target = MigrationServers.single(TestServer.VALKEY_9)) {
             source.run("RPUSH list a b; SET text x EX 9000; SELECT 3; SET other 1");
             refused(source, target, "--yes --switch", "--writes-stopped");
             assertThat(commands.out()).contains("scans and compares");
@@ -141,8 +142,8 @@ class MigrateJobTest {
 
     @Test
     void theOldSideKeepsWhatWasLeftOutAndReopensWithoutTheNewOne() throws Exception {
-        try (Servers old = Servers.single(TestServer.REDIS_7);
-                Servers young = Servers.single(TestServer.REDIS_7, "--databases", "1")) {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers young = MigrationServers.single(TestServer.REDIS_7, "--databases", "1")) {
             old.run("SET copied 1; SELECT 3; SET skipped 1");
             done(old, young, "--yes --switch --skip-databases");
             young.run("FLUSHALL; SET later 1");
@@ -164,44 +165,44 @@ class MigrateJobTest {
 
     @Test
     void valuesOfModulesNeedTheModuleOrAreLeftWhereTheyAre() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_8_6);
-                Servers same = Servers.single(TestServer.REDIS_8_6);
-                Servers older = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_8_6);
+                MigrationServers same = MigrationServers.single(TestServer.REDIS_8_6);
+                MigrationServers older = MigrationServers.single(TestServer.REDIS_7)) {
             source.run("VADD vectors VALUES 2 1 2 a; VADD vectors VALUES 2 3 1 b; SET text a");
             refused(source, older, "--yes --switch", "does not have the module", "vectors", "--skip-modules");
             done(source, older, "--yes --resume --switch --skip-modules");
             assertThat(older.content()).containsOnlyKeys("0 text");
             done(older, source, "--yes --resume --switch");
             done(source, same, "--yes --switch");
-            assertThat(Servers.words(same.ask("VCARD", "vectors"))).isEqualTo("2");
+            assertThat(MigrationServers.words(same.ask("VCARD", "vectors"))).isEqualTo("2");
         }
     }
 
     @Test
     void streamsOfRedis88GoAnywhereAndArraysOnlyToServersThatHaveThem() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_8_8);
-                Servers same = Servers.single(TestServer.REDIS_8_8, "--rdbcompression", "no");
-                Servers older = Servers.single(TestServer.VALKEY_9)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_8_8);
+                MigrationServers same = MigrationServers.single(TestServer.REDIS_8_8, "--rdbcompression", "no");
+                MigrationServers older = MigrationServers.single(TestServer.VALKEY_9)) {
             source.run("XADD orders 1-1 item tea; XGROUP CREATE orders g 0; XREADGROUP GROUP g c STREAMS orders >;"
                     + "XNACK orders g FAIL IDS 1 1-1; SELECT 3; ARINSERT seats ann 12 1.5 " + "long".repeat(50));
             refused(source, older, "--dry-run", "cannot store arrays", "seats");
             done(source, same, "--yes --switch");
             assertThat(commands.said()).doesNotContain("another value");
             same.run("SELECT 3; MOVE seats 0");
-            assertThat(Servers.words(same.ask("ARGET", "seats", 2))).isEqualTo("1.5");
+            assertThat(MigrationServers.words(same.ask("ARGET", "seats", 2))).isEqualTo("1.5");
 
             same.run("DEL seats");
             done(same, older, "--yes --switch");
             assertThat(commands.said()).doesNotContain("another value");
-            assertThat(Servers.words(older.ask("XAUTOCLAIM", "orders", "g", "bob", 0, 0)))
+            assertThat(MigrationServers.words(older.ask("XAUTOCLAIM", "orders", "g", "bob", 0, 0)))
                     .contains("1-1 (item tea)");
         }
     }
 
     @Test
     void resumingDoesNotEmptyAnotherServerAtTheSameAddress() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             try (Running running = new Running(folder.resolve("state/migrations"), source, target)) {
                 running.awaitFollowing();
             }
@@ -214,8 +215,8 @@ class MigrateJobTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void aRedirectThatFailsLeavesAWayBack() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             refused(
                     source,
                     target,

@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,21 +34,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MigrationChecksTest {
-    private Servers old;
-    private Servers young;
+    private MigrationServers old;
+    private MigrationServers young;
     private Path folder;
     private Path migrations;
     private Commands commands;
 
     @BeforeAll
     void start() {
-        old = Servers.single(TestServer.REDIS_7);
-        young = Servers.single(TestServer.REDIS_7);
+        old = MigrationServers.single(TestServer.REDIS_7);
+        young = MigrationServers.single(TestServer.REDIS_7);
     }
 
     @AfterAll
     void end() throws Exception {
-        for (Servers side : new Servers[] {old, young}) {
+        for (MigrationServers side : new MigrationServers[] {old, young}) {
             if (side != null) {
                 side.close();
             }
@@ -60,9 +60,9 @@ class MigrationChecksTest {
         folder = temporary;
         migrations = folder.resolve("state/migrations");
         commands = new Commands(folder);
-        for (Servers side : List.of(old, young)) {
+        for (MigrationServers side : List.of(old, young)) {
             side.ask("ACL", "USERS").items().stream()
-                    .map(Servers::words)
+                    .map(MigrationServers::words)
                     .filter(user -> !user.equals("default"))
                     .forEach(user -> side.ask("ACL", "DELUSER", user));
             side.ask("REPLICAOF", "NO", "ONE");
@@ -117,9 +117,9 @@ class MigrationChecksTest {
     void aSwitchIsNotVerifiedIfAReplicaOfTheTargetHasRefusedKeys() {
         old.run("HSET hash field value");
         String port = Integer.toString(young.seed().port());
-        try (RealRedis replica =
-                RealRedis.start("--replicaof", "127.0.0.1", port, "--rename-command", "RESTORE", "PUT")) {
-            Eventually.isTrue(
+        try (RedisProcess replica =
+                RedisProcess.start("--replicaof", "127.0.0.1", port, "--rename-command", "RESTORE", "PUT")) {
+            Await.until(
                     "the replica follows",
                     () -> young.info(replica.address(), "master_link_status").equals("up"));
 
@@ -165,8 +165,8 @@ class MigrationChecksTest {
     @ParameterizedTest
     @EnumSource(names = {"VALKEY_9", "REDIS_8_6"})
     void fieldsThatExpireInTheTargetWhileWritesAreOnTheWayComeBackWhole(TestServer version) throws Exception {
-        try (Servers source = Servers.single(version);
-                Servers target = Servers.single(version);
+        try (MigrationServers source = MigrationServers.single(version);
+                MigrationServers target = MigrationServers.single(version);
                 Running running = new Running(migrations, source, target)) {
             running.awaitFollowing();
             source.run("HSET counted name a n 100; HEXPIRE counted 9000 FIELDS 1 n; COPY counted kept");
@@ -185,14 +185,14 @@ class MigrationChecksTest {
 
     @Test
     void theMasterOfATargetIsNotEmptied() throws Exception {
-        try (Servers other = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers other = MigrationServers.single(TestServer.REDIS_7)) {
             other.run("SET order 1");
             try (Running running = new Running(migrations, old, young, Kind.TARGET_NOT_EMPTY)) {
                 running.awaitFollowing();
                 young.run("REPLICAOF 127.0.0.1 " + other.seed().port());
                 assertThat(running.failure()).isEqualTo(Kind.TARGET_IS_REPLICA);
             }
-            Eventually.isTrue(
+            Await.until(
                     "it replicates",
                     () -> young.info(young.seed(), "master_link_status").equals("up"));
             migrate(1, "OLD NEW --resume --replace-target", "is a replica of " + other.address());
@@ -214,9 +214,9 @@ class MigrationChecksTest {
     @Test
     void theRightsComeBackWithoutTheStateFolder() {
         old.run("ACL SETUSER shop on >secret ~shop:* +@read +@write -del +select|0");
-        String rights = Servers.words(old.ask("ACL", "LIST"));
+        String rights = MigrationServers.words(old.ask("ACL", "LIST"));
         migrate(0, "OLD NEW --switch", "[OK]", "Checked: 300 keys were compared", "ACL SETUSER default +@all");
-        assertThat(old.ask("ACL", "LIST").items().stream().map(Servers::words))
+        assertThat(old.ask("ACL", "LIST").items().stream().map(MigrationServers::words))
                 .filteredOn(user -> user.contains("clusterarium-migration:"))
                 .hasSize(2)
                 .allMatch(user -> user.contains(" off ") && !user.contains("#"));
@@ -225,7 +225,7 @@ class MigrationChecksTest {
         migrate(1, "OLD NEW --resume", "--finish --reopen");
         migrate(1, "NEW OLD --replace-target", "--finish --reopen");
         migrate(0, "OLD --finish --reopen", "[OK]");
-        assertThat(Servers.words(old.ask("ACL", "LIST"))).isEqualTo(rights);
+        assertThat(MigrationServers.words(old.ask("ACL", "LIST"))).isEqualTo(rights);
         assertThat(migrations).isEmptyDirectory();
         migrate(1, "OLD --finish --reopen", "Nothing was changed");
     }
@@ -253,7 +253,7 @@ class MigrationChecksTest {
     @Test
     void rightsThatWereSavedInAFileAreAnnouncedAndComeBackAfterARestart() throws Exception {
         Path users = Files.createFile(folder.resolve("users.acl"));
-        try (Servers saving = Servers.single(TestServer.REDIS_7, "--aclfile", users.toString())) {
+        try (MigrationServers saving = MigrationServers.single(TestServer.REDIS_7, "--aclfile", users.toString())) {
             migrate(0, saving.address() + " NEW --switch", "[OK]");
             saving.run("ACL SAVE");
             migrate(0, saving.address() + " NEW --finish --reopen", "in a file: " + saving.address(), "CONFIG REWRITE");

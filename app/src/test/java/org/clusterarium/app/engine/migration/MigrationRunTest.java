@@ -33,8 +33,8 @@ class MigrationRunTest {
     @Tag("slow")
     @EnumSource(names = {"VALKEY_9", "REDIS_8_6"})
     void allTypesGoToANewerServerAndComeBack(TestServer newer) throws Exception {
-        try (Servers old = Servers.single(TestServer.REDIS_7);
-                Servers young = Servers.single(newer);
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers young = MigrationServers.single(newer);
                 Writer writer = new Writer(old, 1)) {
             old.run(ALL_TYPES + "; SELECT 5;" + ALL_TYPES);
             old.ask("FUNCTION", "LOAD", LIBRARY);
@@ -44,7 +44,8 @@ class MigrationRunTest {
                 running.switchOver();
                 writer.use(young);
                 assertThat(old.ask("SET", "late", "write").complaint()).startsWith("NOPERM");
-                assertThat(Servers.words(young.ask("FCALL", "hello", 0))).isEqualTo("hi");
+                assertThat(MigrationServers.words(young.ask("FCALL", "hello", 0)))
+                        .isEqualTo("hi");
                 // in the formats of the newer server, and by commands that copy whole values
                 young.run(
                         "SELECT 7;" + ALL_TYPES + "; COPY words copied DB 8; MOVE stream 8; SORT numbers STORE sorted");
@@ -65,8 +66,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aClusterGoesToOneOfAnotherSizeWhileSlotsMoveOnBothSides() throws Exception {
-        try (Servers source = Servers.cluster(TestServer.VALKEY_9, 2, false);
-                Servers target = Servers.cluster(TestServer.REDIS_7, 3, false);
+        try (MigrationServers source = MigrationServers.cluster(TestServer.VALKEY_9, 2, false);
+                MigrationServers target = MigrationServers.cluster(TestServer.REDIS_7, 3, false);
                 Writer writer = new Writer(source, 2)) {
             source.run(ALL_TYPES);
             try (Running running = new Running(folder, source, target)) {
@@ -93,8 +94,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aTargetThatLosesItsLastWritesInAFailoverGetsThemAgain() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.withSentinel(TestServer.REDIS_7, folder);
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.withSentinel(TestServer.REDIS_7);
                 Writer writer = new Writer(source, 3);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
@@ -117,8 +118,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void itResumesWithoutANewCopyUnlessTheBacklogIsTooShort() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7, "--repl-backlog-size", "64kb");
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7, "--repl-backlog-size", "64kb");
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run("RPUSH list a; SET gone 1");
             try (Running first = new Running(folder, source, target)) {
                 first.awaitFollowing();
@@ -140,8 +141,8 @@ class MigrationRunTest {
 
     @Test
     void differencesAreListedAndRepaired() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run(ALL_TYPES);
             try (Running running = new Running(folder, source, target)) {
                 running.awaitFollowing();
@@ -163,8 +164,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void flushesSwapsAndFunctionsAreFollowed() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7);
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             source.run("INCR a; SELECT 1; INCR a; INCR b; FLUSHDB; INCR a");
@@ -184,8 +185,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aKeyThatExpiresInTheTargetWhileItsExtensionIsOnTheWayComesBackWhole() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7);
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             source.run("HSET session user anna; EXPIRE session 9000");
@@ -203,17 +204,17 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void fieldsKeepTheirExpiryBetweenRedisAndValkey() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_8_6);
-                Servers target = Servers.single(TestServer.VALKEY_9)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_8_6);
+                MigrationServers target = MigrationServers.single(TestServer.VALKEY_9)) {
             source.run("HSET early a 1 b 2; HPEXPIREAT early 4000000000000 FIELDS 1 a");
             try (Running running = new Running(folder, source, target)) {
                 running.awaitFollowing();
                 running.switchOver();
                 target.run("HSET late a 1 b 2; HPEXPIREAT late 4000000000001 FIELDS 1 a; COPY late copied");
                 running.awaitEqual(target, source);
-                assertThat(Servers.words(target.ask("HPEXPIRETIME", "early", "FIELDS", 2, "a", "b")))
+                assertThat(MigrationServers.words(target.ask("HPEXPIRETIME", "early", "FIELDS", 2, "a", "b")))
                         .isEqualTo("(4000000000000 -1)");
-                assertThat(Servers.words(source.ask("HPEXPIRETIME", "copied", "FIELDS", 2, "a", "b")))
+                assertThat(MigrationServers.words(source.ask("HPEXPIRETIME", "copied", "FIELDS", 2, "a", "b")))
                         .isEqualTo("(4000000000001 -1)");
                 assertThat(running.status().comparison().examples()).isEmpty();
             }
@@ -223,8 +224,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void anOlderTargetStopsAtFieldsThatExpireUnlessTheUserAcceptsThat() throws Exception {
-        try (Servers source = Servers.single(TestServer.VALKEY_9);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.VALKEY_9);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             try (Running running = new Running(folder, source, target)) {
                 running.awaitFollowing();
                 source.run("HSET hash a 1 b 2; HEXPIRE hash 9000 FIELDS 1 a");
@@ -240,8 +241,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aSourceThatRestartsEmptyDoesNotEmptyTheTarget() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7)) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run(ALL_TYPES);
             Map<String, String> before = source.content();
             try (Running running = new Running(folder, source, target)) {
@@ -257,8 +258,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aFullTargetAndALargeValueStopItAndItResumes() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7, "--proto-max-bulk-len", "1mb")) {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7, "--proto-max-bulk-len", "1mb")) {
             try (Running running = new Running(folder, source, target)) {
                 running.awaitFollowing();
                 target.run("CONFIG SET maxmemory 1");
@@ -282,9 +283,9 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void aTargetThatEvictsKeysStopsIt() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target =
-                        Servers.single(TestServer.REDIS_7, "--maxmemory", "4mb", "--maxmemory-policy", "volatile-lru");
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(
+                        TestServer.REDIS_7, "--maxmemory", "4mb", "--maxmemory-policy", "volatile-lru");
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             for (int i = 0; i < 100; i++) {
@@ -297,8 +298,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void sentinelsDoNotListTheMigrationAsAReplica() throws Exception {
-        try (Servers source = Servers.withSentinel(TestServer.VALKEY_9, folder);
-                Servers target = Servers.single(TestServer.REDIS_7);
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.VALKEY_9);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             // after a reset it asks the master at once
@@ -314,8 +315,8 @@ class MigrationRunTest {
     @Test
     @Tag("slow")
     void theSourceNeverCountsTheMigrationAsAReplicaThatHasAWrite() throws Exception {
-        try (Servers source = Servers.single(TestServer.REDIS_7);
-                Servers target = Servers.single(TestServer.REDIS_7);
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {
             running.awaitFollowing();
             source.run("SET a 1");

@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.testservers.Await;
 
 /** A migration in the process of a test. */
 final class Running implements AutoCloseable {
@@ -24,11 +24,11 @@ final class Running implements AutoCloseable {
     private final Migration migration;
 
     /** Starts or resumes it, as soon as all masters answer. */
-    Running(Path folder, Servers source, Servers target, Kind... accepted) {
+    Running(Path folder, MigrationServers source, MigrationServers target, Kind... accepted) {
         Side from = source.side(first);
         Side to = target.side(second);
         AtomicReference<Migration> started = new AtomicReference<>();
-        Eventually.isTrue("the migration starts", () -> {
+        Await.until("the migration starts", () -> {
             try {
                 MigrationService desk = new MigrationService(folder, from, to);
                 started.set(desk.start(desk.preview(), Set.of(accepted), 0, () -> {}));
@@ -54,7 +54,7 @@ final class Running implements AutoCloseable {
     }
 
     void await(String what, BooleanSupplier condition) {
-        Eventually.isTrue(() -> what + ": " + status(), () -> {
+        Await.until(() -> what + ": " + status(), () -> {
             assertThat(migration.ended().toCompletableFuture())
                     .as(() -> status().toString())
                     .isNotDone();
@@ -67,7 +67,7 @@ final class Running implements AutoCloseable {
     }
 
     /** Until both sides have the same keys, without any help of a comparison. */
-    void awaitEqual(Servers source, Servers target) {
+    void awaitEqual(MigrationServers source, MigrationServers target) {
         try {
             await("equal", () -> status().delayBytes() == 0 && source.content().equals(target.content()));
         } catch (AssertionError e) {
@@ -77,7 +77,7 @@ final class Running implements AutoCloseable {
 
     /** Why it has ended by itself. */
     Kind failure() {
-        Eventually.isTrue(() -> "it fails: " + status(), () -> status().phase() == Phase.FAILED);
+        Await.until(() -> "it fails: " + status(), () -> status().phase() == Phase.FAILED);
         return status().trouble().orElseThrow().kind();
     }
 
@@ -90,7 +90,7 @@ final class Running implements AutoCloseable {
     @Override
     public void close() {
         migration.stop();
-        Eventually.isTrue(() -> "it stops: " + status(), migration.ended().toCompletableFuture()::isDone);
+        Await.until(() -> "it stops: " + status(), migration.ended().toCompletableFuture()::isDone);
         first.close();
         second.close();
     }

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 
 /**
  * An application that writes all the time, to the side that takes its writes. It appends rising numbers to lists, so that every write that is lost, repeated
@@ -26,10 +26,10 @@ final class Writer implements AutoCloseable {
     private final AtomicLong writes = new AtomicLong();
     private final Random random;
     private final Thread thread;
-    private volatile Servers side;
+    private volatile MigrationServers side;
     private volatile boolean isClosed;
 
-    Writer(Servers side, long seed) {
+    Writer(MigrationServers side, long seed) {
         this.side = side;
         this.random = new Random(seed);
         this.thread = Thread.ofPlatform().daemon().start(this::work);
@@ -40,7 +40,7 @@ final class Writer implements AutoCloseable {
     }
 
     /** What a redirect command does. */
-    void use(Servers other) {
+    void use(MigrationServers other) {
         side = other;
     }
 
@@ -51,12 +51,12 @@ final class Writer implements AutoCloseable {
     /** Until so many more writes were acknowledged. */
     void awaitWrites(int count) {
         long wanted = writes() + count;
-        Eventually.isTrue("the application writes", () -> writes() >= wanted);
+        Await.until("the application writes", () -> writes() >= wanted);
     }
 
     private void work() {
         try (Client client = new Client()) {
-            Servers used = side;
+            MigrationServers used = side;
             NodeAddress entry = used.entry(client, 0);
             for (long number = 0; !isClosed; number++) {
                 int tag = random.nextInt(TAGS);
@@ -112,11 +112,11 @@ final class Writer implements AutoCloseable {
     }
 
     /** After {@link #close}: the side has every acknowledged write once, and in order. */
-    void assertKeptBy(Servers servers) {
+    void assertKeptBy(MigrationServers servers) {
         assertThat(acknowledged).isNotEmpty();
         acknowledged.forEach((key, numbers) -> {
             List<Long> stored = servers.ask("LRANGE", key, 0, -1).items().stream()
-                    .map(Servers::words)
+                    .map(MigrationServers::words)
                     .map(Long::valueOf)
                     .toList();
             assertThat(stored).as(key).isSorted().doesNotHaveDuplicates();

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.clusterarium.app.cli.cluster.Bystander;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Terminal;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.junit.jupiter.api.AfterAll;
@@ -171,11 +171,11 @@ class LabBorderTest {
             type(there, server.apply(2) + "config set cluster-announce-port " + other.port());
             type(there, server.apply(2) + "config set cluster-announce-ip 127.0.0.1");
 
-            Eventually.isTrue(
+            Await.until(
                     "the others send clients elsewhere",
                     () -> type(there, server.apply(0) + "set foo bar").contains("127.0.0.1:" + other.port()));
             assertThat(type(there, server.apply(0) + "set foo bar")).contains(OUTSIDE);
-            Eventually.isTrue(
+            Await.until(
                     "the window has heard of it",
                     () -> lying.cluster().timeline().snapshotAt(lying.cluster().nowMicros()).topology().nodes().stream()
                             .anyMatch(node -> node.address().port() == other.port()));
@@ -197,12 +197,12 @@ class LabBorderTest {
                     "127.0.0.1,%d,%s,99,mymaster,127.0.0.1,%d,99".formatted(other.port(), "a".repeat(40), other.port());
             type(there, run + server.port() + " publish __sentinel__:hello " + hello);
 
-            Eventually.isTrue(
+            Await.until(
                     "the Sentinel believes it",
                     () -> type(there, run + sentinel + " sentinel get-master-addr-by-name mymaster")
                             .contains("" + other.port()));
             String before = type(there, run + sentinel + " sentinel master mymaster");
-            Eventually.isTrue(
+            Await.until(
                     "the Sentinel has tried to reach it",
                     () -> !type(there, run + sentinel + " sentinel master mymaster")
                             .equals(before));
@@ -226,7 +226,7 @@ class LabBorderTest {
                 assertThat(type(there, "redis-cli --cluster check " + dead.hostAndPort()))
                         .contains("Nothing is listening");
                 long polled = broken.cluster().nowMicros();
-                Eventually.isTrue(
+                Await.until(
                         "the window has asked again",
                         () -> broken.cluster()
                                         .timeline()

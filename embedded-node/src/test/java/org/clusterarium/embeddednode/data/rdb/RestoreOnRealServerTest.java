@@ -18,12 +18,13 @@ import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.StringValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.rdb.DumpVectors.Vector;
+import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is written here is taken by the redis-server of the machine, and what that one makes of it is read here again. */
 class RestoreOnRealServerTest {
-    private static final int PORT = 20811;
+    private static final int PORT = FreePorts.next(1);
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
@@ -31,8 +32,9 @@ class RestoreOnRealServerTest {
 
     @Test
     void aRealServerTakesEveryPayloadAndGivesTheSameValueBack(@TempDir Path folder) throws Exception {
-        assumeTrue(RealServer.isInstalled(), "no redis-server on this machine: payloads were not restored on one");
-        try (RealServer server = RealServer.start(PORT, folder)) {
+        assumeTrue(
+                RealServerClient.isInstalled(), "no redis-server on this machine: payloads were not restored on one");
+        try (RealServerClient server = RealServerClient.start(PORT, folder)) {
             int number = 0;
             for (Value value : values()) {
                 String key = "key" + number++;

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
 
 class FleetWatchTest {
@@ -23,14 +23,14 @@ class FleetWatchTest {
                 FleetWatch fleet = new FleetWatch(name -> Allowance.NONE)) {
             fleet.onStatus(status -> told.add(status.state()));
             fleet.watch(List.of(lab.cluster()));
-            Eventually.isTrue(
+            Await.until(
                     "the lab is judged",
                     () -> !fleet.now().isEmpty() && only(fleet).figures().nodesUp() == 6);
 
             lab.cluster().lab().orElseThrow().inject(new Fault.KillHost("host01"));
 
-            Eventually.isTrue("an outage is told", () -> told.contains(HealthState.OUTAGE));
-            Eventually.isTrue(
+            Await.until("an outage is told", () -> told.contains(HealthState.OUTAGE));
+            Await.until(
                     "and its end",
                     () -> only(fleet)
                             .lastIncident()

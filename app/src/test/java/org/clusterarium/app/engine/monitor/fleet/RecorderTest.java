@@ -19,7 +19,6 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -34,6 +33,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +88,7 @@ class RecorderTest {
     }
 
     private static void awaitOnly(Recorder recorder, Incident expected) {
-        Eventually.isTrue("only this is recorded: " + expected, () -> {
+        Await.until("only this is recorded: " + expected, () -> {
             try {
                 return recorder.history().incidents(NAME, 0, Long.MAX_VALUE).equals(List.of(expected));
             } catch (IOException e) {
@@ -124,7 +124,7 @@ class RecorderTest {
     void whatCannotBeWrittenIsToldOnceAndWrittenLater() throws IOException {
         Path inTheWay = Files.createFile(folder.resolve("history"));
         try (Recorder recorder = recorder(open(start))) {
-            Eventually.isTrue("it complains", () -> !complaints.isEmpty());
+            Await.until("it complains", () -> !complaints.isEmpty());
             Files.delete(inTheWay);
 
             awaitOnly(recorder, open(start));

@@ -16,7 +16,6 @@ import org.clusterarium.app.engine.monitor.fleet.DeploymentRecorder.SlotSampler;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.history.SlotSample;
@@ -25,6 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,7 @@ class SlotSamplerTest {
             ConnectionSettings settings = ConnectionSettings.to("shop", lab.seeds());
             try (RemoteSession session =
                     Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings))) {
-                Eventually.isTrue(
+                Await.until(
                         "the cluster is up",
                         () -> session.latest().health().ok()
                                 && session.latest().topology().coveredSlots().size() == HashSlot.COUNT);

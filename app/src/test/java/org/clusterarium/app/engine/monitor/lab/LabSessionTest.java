@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.storage.RecordingStore;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -32,6 +31,7 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,23 +50,23 @@ class LabSessionTest {
             addresses = lab.addresses();
             ClusterSession cluster = lab.cluster();
             assertThat(cluster.mode()).isEqualTo(ConnectionMode.LAB);
-            Eventually.isTrue(
+            Await.until(
                     "the lab is whole and written to",
                     () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100);
-            Eventually.isTrue("keys are counted slot by slot while somebody looks", () -> {
+            Await.until("keys are counted slot by slot while somebody looks", () -> {
                 SlotReadings keys = cluster.slotGauge().orElseThrow().look(Measure.KEYS);
                 return keys.known() > 500 && keys.sum(SlotSet.ALL) > 0;
             });
-            Eventually.isTrue(
+            Await.until(
                     "every node tells its two bus links with each other one",
                     () -> cluster.latest().links().size() == 6
                             && cluster.latest().links().values().stream().allMatch(links -> links.size() == 10));
             lab.inject(new Fault.KillHost("host02")).toCompletableFuture().join();
-            Eventually.isTrue(
+            Await.until(
                     "the host is seen dead",
                     () -> host(cluster.latest(), "host02").state() == ProcessState.KILLED);
-            Eventually.isTrue(
+            Await.until(
                     "its master was replaced",
                     () -> cluster.timeline().events(0, Long.MAX_VALUE).stream()
                             .anyMatch(TraceEvent.Promoted.class::isInstance));
@@ -76,7 +76,7 @@ class LabSessionTest {
                     .isInstanceOf(CompletionException.class)
                     .hasMessageContaining("dead already");
             lab.inject(new Fault.BootHost("host02")).toCompletableFuture().join();
-            Eventually.isTrue(
+            Await.until(
                     "the writes were checked",
                     () -> cluster.latest().probe().lost().isPresent());
             assertThat(cluster.latest().probe().outages()).isNotEmpty();
@@ -95,19 +95,19 @@ class LabSessionTest {
         LabOptions options = new LabOptions(3, 1, 2, 0, 1_000, "redis-7.0", 3);
         try (LabSession lab = LabSession.start("watched", options)) {
             ClusterSession cluster = lab.cluster();
-            Eventually.isTrue(
+            Await.until(
                     "the master is written to, and all Sentinels would replace it",
                     () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100
                             && hindrance(cluster) == FailoverOutlook.Hindrance.NONE);
             // a Sentinel that has just heard of another one is not connected with it yet
-            Eventually.isTrue(
+            Await.until(
                     "all Sentinels are well",
                     () -> SentinelCheck.check(cluster.latest().sentinels(), Optional.empty())
                             .isEmpty());
 
             lab.inject(new Fault.KillHost("host01")).toCompletableFuture().join();
-            Eventually.isTrue(
+            Await.until(
                     "the Sentinels name another master",
                     () -> said(cluster).contains("+switch-master")
                             && cluster.latest().topology().masters().stream()
@@ -116,7 +116,7 @@ class LabSessionTest {
                                             .get(master.id())
                                             .reachable()));
             lab.inject(new Fault.BootHost("host01")).toCompletableFuture().join();
-            Eventually.isTrue(
+            Await.until(
                     "the old master follows the new one, and the writes were checked",
                     () -> cluster.latest().probe().lost().isPresent()
                             && cluster.latest().topology().masters().size() == 1);

@@ -8,12 +8,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
 
 /** Somebody looks at a simulation, now here and now there, and wants another future. */
@@ -48,7 +48,7 @@ class StandbyRunTest {
     void aRunWaitsAtTheLastFaultForUsersWhoGoBack() {
         Scenario failover = QUIET.with(List.of(DEATH));
         try (StandbyRuns standby = new StandbyRuns(() -> CompletableFuture.completedFuture(failover))) {
-            Eventually.isTrue("both are there", () -> {
+            Await.until("both are there", () -> {
                 standby.stayAt(14 * SECOND, OptionalLong.of(8 * SECOND));
                 return standby.isAt(14 * SECOND) && standby.isAt(8 * SECOND);
             });
@@ -77,7 +77,7 @@ class StandbyRunTest {
 
     /** Asks for it again and again, as the window does with every frame. */
     private static void await(StandbyRun standby, long micros) {
-        Eventually.isTrue("the run is on its way", () -> {
+        Await.until("the run is on its way", () -> {
             standby.stayAt(micros);
             return standby.reachedMicros() == micros;
         });

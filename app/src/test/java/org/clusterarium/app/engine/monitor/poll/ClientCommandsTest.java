@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,8 +29,8 @@ class ClientCommandsTest {
     @ParameterizedTest
     @EnumSource
     void aReplicaIsCreditedWithWhatItsClientsReadOnly(TestServer server) {
-        try (RealRedis master = RealRedis.start(server);
-                RealRedis replica = RealRedis.start(
+        try (RedisProcess master = RedisProcess.start(server);
+                RedisProcess replica = RedisProcess.start(
                         server,
                         "--replicaof",
                         master.address().host(),
@@ -38,7 +38,7 @@ class ClientCommandsTest {
                 ServerGateway watcher = gateway();
                 ServerGateway client = gateway()) {
             NodeReader reader = new NodeReader(watcher, clock::get, new NoContext());
-            Eventually.isTrue(
+            Await.until(
                     "the replica follows",
                     () -> read(reader, replica, Optional.empty()).info().masterLinkUp());
             NodeObservation masterBefore = read(reader, master, Optional.empty());
@@ -46,7 +46,7 @@ class ClientCommandsTest {
             assertThat(replicaBefore.opsPerSecond()).as("not known yet").isNaN();
 
             send(client, master, WRITES, NodeCommand.of("SET", "key", "value"));
-            Eventually.isTrue(
+            Await.until(
                     "the writes have arrived",
                     () -> read(reader, replica, Optional.empty()).info().commandsProcessed()
                             >= replicaBefore.info().commandsProcessed() + WRITES);
@@ -64,13 +64,13 @@ class ClientCommandsTest {
         return new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     }
 
-    private static void send(ServerGateway client, RealRedis server, int times, NodeCommand command) {
+    private static void send(ServerGateway client, RedisProcess server, int times, NodeCommand command) {
         client.sendAll(server.address(), Collections.nCopies(times, command))
                 .toCompletableFuture()
                 .join();
     }
 
-    private static NodeObservation read(NodeReader reader, RealRedis server, Optional<NodeObservation> before) {
+    private static NodeObservation read(NodeReader reader, RedisProcess server, Optional<NodeObservation> before) {
         return reader.read(server.address(), before)
                 .toCompletableFuture()
                 .join()

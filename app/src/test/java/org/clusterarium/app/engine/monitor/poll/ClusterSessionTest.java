@@ -12,9 +12,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -29,6 +26,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Test;
 class ClusterSessionTest {
     @Test
     void aRealClusterIsFoundThroughOneSeedAndItsFailoverIsSeen() {
-        try (RealCluster servers = RealCluster.start(3, 1)) {
+        try (TestDeployment servers = TestDeployment.cluster(3, 1)) {
             try (ClusterSession session = observe(servers.server(1).address())) {
-                Eventually.isTrue("the cluster is whole", () -> isWhole(session.latest()));
+                Await.until("the cluster is whole", () -> isWhole(session.latest()));
                 assertThat(session.latest().topology().masters()).hasSize(3);
                 assertThat(session.timeline()
                                 .snapshots(0, Long.MAX_VALUE)
@@ -49,16 +49,16 @@ class ClusterSessionTest {
                         .hasSize(4)
                         .allMatch(NodeStatus::reachable);
                 ClusterNode replica = nodeAt(session.latest(), servers.server(3).address());
-                Eventually.isTrue(
+                Await.until(
                         "the replica is linked",
                         () -> status(session.latest(), replica).masterLinkUp());
                 assertThat(status(session.latest(), replica).version()).startsWith("redis ");
                 assertThat(status(session.latest(), replica).lagBytes()).isPresent();
 
                 servers.server(0).kill();
-                Eventually.isTrue("slots are without owner", () -> !isWhole(session.latest()));
+                Await.until("slots are without owner", () -> !isWhole(session.latest()));
                 ClusterNode dead = nodeAt(session.latest(), servers.server(0).address());
-                Eventually.isTrue(
+                Await.until(
                         "the replica was promoted",
                         () -> isCovered(session.latest())
                                 && session.latest()
@@ -77,7 +77,7 @@ class ClusterSessionTest {
                                 .map(event -> ((TraceEvent.CoverageChanged) event).coveredSlots()))
                         .endsWith(HashSlot.COUNT)
                         .anyMatch(covered -> covered > 0 && covered < HashSlot.COUNT);
-                Eventually.isTrue(
+                Await.until(
                         "the death is known",
                         () -> nodeAt(session.latest(), dead.address()).has(NodeFlag.FAIL));
             }
@@ -86,14 +86,14 @@ class ClusterSessionTest {
 
     @Test
     void commandsOfThisProgramAreNotTakenForThoseOfClients() {
-        try (RealCluster servers = RealCluster.start(1, 0);
+        try (TestDeployment servers = TestDeployment.cluster(1, 0);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
                 ClusterSession session = observe(servers.server(0).address(), gateway)) {
             List<Double> rates = new CopyOnWriteArrayList<>();
             session.onSnapshot(snapshot -> snapshot.nodes().values().forEach(node -> rates.add(node.opsPerSecond())));
             List<NodeCommand> questions = Collections.nCopies(100, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", "1"));
-            Eventually.isTrue("it was asked much during some polls", () -> {
+            Await.until("it was asked much during some polls", () -> {
                 gateway.sendAll(servers.server(0).address(), questions)
                         .toCompletableFuture()
                         .join();
@@ -101,20 +101,20 @@ class ClusterSessionTest {
             });
             assertThat(rates.subList(1, rates.size())).allMatch(rate -> rate < 100);
 
-            Eventually.isTrue("nobody can tell while keys move", () -> {
+            Await.until("nobody can tell while keys move", () -> {
                 gateway.send(servers.server(0).address(), NodeCommand.of("DEL", "key"))
                         .toCompletableFuture()
                         .join();
                 return rates.getLast().isNaN();
             });
-            Eventually.isTrue("then it is known again", () -> rates.getLast() < 100);
+            Await.until("then it is known again", () -> rates.getLast() < 100);
         }
     }
 
     @Test
     void withoutAnyNodeThereIsAnEmptyPictureAndNoError() {
-        try (ClusterSession session = observe(NodeAddress.of("127.0.0.1", RealRedis.freePort()))) {
-            Eventually.isTrue("a poll is over", () -> session.latest().timeMicros() > 0);
+        try (ClusterSession session = observe(NodeAddress.of("127.0.0.1", FreePorts.next(1)))) {
+            Await.until("a poll is over", () -> session.latest().timeMicros() > 0);
             assertThat(session.latest().topology().nodes()).isEmpty();
             assertThat(session.latest().health().ok()).isFalse();
         }
@@ -122,7 +122,7 @@ class ClusterSessionTest {
 
     @Test
     void aNameCanChangeWithTheLanguageOfTheWindow() {
-        try (ClusterSession session = observe(NodeAddress.of("127.0.0.1", RealRedis.freePort()))) {
+        try (ClusterSession session = observe(NodeAddress.of("127.0.0.1", FreePorts.next(1)))) {
             assertThat(session.name()).isEqualTo("test");
             AtomicReference<String> name = new AtomicReference<>("three hosts");
             session.callIt(name::get);
@@ -134,15 +134,15 @@ class ClusterSessionTest {
     @Test
     void aServerThatHangsIsSilentFromItsFirstUnansweredQuestionLongBeforeTheTimeout() {
         GatewayLimits patient = GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofHours(1));
-        try (RealCluster servers = RealCluster.start(2, 0, "--cluster-node-timeout", "600000");
+        try (TestDeployment servers = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000");
                 ClusterSession session = observe(
                         servers.server(1).address(),
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, patient))) {
-            Eventually.isTrue("the cluster is whole", () -> isWhole(session.latest()));
+            Await.until("the cluster is whole", () -> isWhole(session.latest()));
             NodeId hung = nodeAt(session.latest(), servers.server(0).address()).id();
 
             servers.send(0, "CLIENT", "PAUSE", "600000", "ALL");
-            Eventually.isTrue("it is silent", () -> !session.latest().answers(hung));
+            Await.until("it is silent", () -> !session.latest().answers(hung));
 
             long start = FailoverStory.latest(session.timeline(), Long.MAX_VALUE)
                     .orElseThrow()

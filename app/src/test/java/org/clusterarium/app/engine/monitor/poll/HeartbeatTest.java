@@ -12,12 +12,12 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 
 /** The clock of the poller runs ahead, so that the deployment has been calm for long enough. */
@@ -31,7 +31,7 @@ class HeartbeatTest {
 
     @Test
     void heartbeatsReplacePollsAndStillTellWhenAServerStopped() {
-        try (RealCluster cluster = RealCluster.start(2, 0, "--cluster-node-timeout", "60000");
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "60000");
                 ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,
@@ -44,7 +44,7 @@ class HeartbeatTest {
                         polls::add)) {
             poller.hideWhile(() -> true);
             poller.start();
-            Eventually.isTrue("twenty heartbeats pass without a poll", () -> {
+            Await.until("twenty heartbeats pass without a poll", () -> {
                 int before = polls.size();
                 clock.addAndGet(4 * SECOND);
                 awaitHeartbeats(cluster, 20);
@@ -54,7 +54,7 @@ class HeartbeatTest {
 
             cluster.server(1).kill();
 
-            Eventually.isTrue("the death is seen", () -> !silent().isEmpty());
+            Await.until("the death is seen", () -> !silent().isEmpty());
             assertThat(silent())
                     .singleElement()
                     .extracting(NodeStatus::asOfMicros)
@@ -68,12 +68,12 @@ class HeartbeatTest {
                 .toList();
     }
 
-    private static void awaitHeartbeats(RealCluster cluster, int count) {
+    private static void awaitHeartbeats(TestDeployment cluster, int count) {
         long wanted = questions(cluster) + count;
-        Eventually.isTrue("the server is asked", () -> questions(cluster) >= wanted);
+        Await.until("the server is asked", () -> questions(cluster) >= wanted);
     }
 
-    private static long questions(RealCluster cluster) {
+    private static long questions(TestDeployment cluster) {
         Matcher calls = Pattern.compile("cmdstat_cluster\\|info:calls=(\\d+)")
                 .matcher(cluster.send(1, "INFO", "commandstats").text().orElse(""));
         return calls.find() ? Long.parseLong(calls.group(1)) : 0;

@@ -16,9 +16,6 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
@@ -31,7 +28,11 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.Certificates;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectionTesterTest {
     @Test
     void passwordsAndRightsAreToldApart() {
-        try (RealRedis open = RealRedis.start();
-                RealRedis closed = RealRedis.start("--requirepass", "sesame")) {
+        try (RedisProcess open = RedisProcess.start();
+                RedisProcess closed = RedisProcess.start("--requirepass", "sesame")) {
             closedUser(closed);
             assertThat(trouble(settings(closed), SecretSupplier.NONE)).contains(TroubleKind.PASSWORD_NEEDED);
             assertThat(trouble(settings(closed), password("", "wrong"))).contains(TroubleKind.WRONG_PASSWORD);
@@ -54,11 +55,11 @@ class ConnectionTesterTest {
 
     @Test
     void ofASentinelWhoseServersRefuseTheLoginTheirReasonIsTold(@TempDir Path folder) throws IOException {
-        try (RealRedis open = RealRedis.start()) {
+        try (RedisProcess open = RedisProcess.start()) {
             Path configuration = Files.writeString(
                     folder.resolve("sentinel.conf"),
                     "sentinel monitor mymaster 127.0.0.1 " + open.address().port() + " 1\n");
-            try (RealRedis sentinel = RealRedis.startSentinel(configuration)) {
+            try (RedisProcess sentinel = RedisProcess.startSentinel(configuration)) {
                 assertThat(trouble(settings(sentinel), SecretSupplier.NONE)).isEmpty();
                 assertThat(trouble(settings(sentinel), password("", "sesame")))
                         .contains(TroubleKind.PASSWORD_NOT_WANTED);
@@ -68,7 +69,7 @@ class ConnectionTesterTest {
 
     @Test
     void whatIsNoServerIsNamed() throws IOException {
-        NodeAddress nowhere = new NodeAddress("127.0.0.1", RealRedis.freePort(), 0);
+        NodeAddress nowhere = new NodeAddress("127.0.0.1", FreePorts.next(1), 0);
         assertThat(trouble(ConnectionSettings.to("t", List.of(nowhere)), SecretSupplier.NONE))
                 .contains(TroubleKind.REFUSED);
         NodeAddress unknown = new NodeAddress("no-such-host.invalid", 6379, 0);
@@ -84,8 +85,8 @@ class ConnectionTesterTest {
     @Test
     void encryptionWorksAndEachMistakeWithItHasItsName(@TempDir Path folder) {
         Certificates made = Certificates.in(folder, "redis.example", "client");
-        try (RealRedis server = RealRedis.startEncrypted(made, "redis.example");
-                RealRedis plain = RealRedis.start()) {
+        try (RedisProcess server = RedisProcess.startEncrypted(made, "redis.example");
+                RedisProcess plain = RedisProcess.start()) {
             TlsSettings right = new TlsSettings(
                     true,
                     made.certificate("ca"),
@@ -120,12 +121,12 @@ class ConnectionTesterTest {
     @Test
     void nodesThatAnnounceUnreachableAddressesAreFoundByTheirIds() {
         List<TcpProxy> doors = new ArrayList<>();
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             for (int i = 0; i < 3; i++) {
                 doors.add(TcpProxy.to(cluster.server(i).address()));
                 cluster.send(i, "CONFIG", "SET", "cluster-announce-port", "" + (1 + i));
             }
-            Eventually.isTrue("nobody knows a reachable address", () -> allAnnounce(cluster));
+            Await.until("nobody knows a reachable address", () -> allAnnounce(cluster));
             List<NodeAddress> seeds = doors.stream().map(TcpProxy::address).toList();
             ConnectionSettings settings = ConnectionSettings.to("containers", seeds);
 
@@ -140,7 +141,7 @@ class ConnectionTesterTest {
                     ConnectionSettings.to("containers", seeds.subList(2, 3)).withAddressMap(report.proposal());
             try (RemoteSession session =
                     Sessions.watch(mapped, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(mapped))) {
-                Eventually.isTrue(
+                Await.until(
                         "all nodes are reached through their doors",
                         () -> session.latest().health().ok()
                                 && session.latest()
@@ -167,11 +168,11 @@ class ConnectionTesterTest {
 
     @Test
     void containersBesideTheSeedAreGuessedAndVerifiedById() {
-        try (RealCluster cluster = RealCluster.start(3, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             for (int i = 0; i < 3; i++) {
                 cluster.send(i, "CONFIG", "SET", "cluster-announce-port", "" + (1 + i));
             }
-            Eventually.isTrue("nobody knows a reachable address", () -> allAnnounce(cluster));
+            Await.until("nobody knows a reachable address", () -> allAnnounce(cluster));
             AddressMap proposal = test(
                             ConnectionSettings.to("t", List.of(cluster.server(0).address())), SecretSupplier.NONE)
                     .proposal();
@@ -182,7 +183,7 @@ class ConnectionTesterTest {
         }
     }
 
-    private static boolean allAnnounce(RealCluster cluster) {
+    private static boolean allAnnounce(TestDeployment cluster) {
         return cluster.addresses().stream().allMatch(asked -> {
             String nodes = cluster.send(cluster.addresses().indexOf(asked), "CLUSTER", "NODES")
                     .text()
@@ -191,7 +192,7 @@ class ConnectionTesterTest {
         });
     }
 
-    private static void closedUser(RealRedis server) {
+    private static void closedUser(RedisProcess server) {
         try (RemoteGateway admin = new RemoteGateway("sesame")) {
             admin.send(server.address(), "ACL", "SETUSER", "nobody", "on", ">x");
         }
@@ -207,7 +208,7 @@ class ConnectionTesterTest {
                 right.verification());
     }
 
-    private static ConnectionSettings settings(RealRedis server) {
+    private static ConnectionSettings settings(RedisProcess server) {
         return ConnectionSettings.to("test", List.of(server.address()));
     }
 

@@ -10,9 +10,6 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
@@ -24,28 +21,31 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 
 class RemoteSessionTest {
     @Test
     void aClusterIsFoundThroughOneLivingSeedAndSurvivesItsDeath() {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-require-full-coverage", "no")) {
-            NodeAddress dead = NodeAddress.of("127.0.0.1", RealRedis.freePort());
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-require-full-coverage", "no")) {
+            NodeAddress dead = NodeAddress.of("127.0.0.1", FreePorts.next(1));
             NodeAddress seed = cluster.server(0).address();
             try (RemoteSession session =
                     open(ConnectionSettings.to("test", List.of(dead, seed)), SecretSupplier.NONE)) {
-                Eventually.isTrue("three nodes answer", () -> reachable(session) == 3);
+                Await.until("three nodes answer", () -> reachable(session) == 3);
                 assertThat(session.latest().topology().shape()).isEqualTo(Shape.CLUSTER);
                 assertThat(session.troubles()).extracting(Trouble::kind).containsExactly(TroubleKind.REFUSED);
                 assertThat(session.settingsToRemember().lastKnown()).hasSize(3);
-                Eventually.isTrue("the user's rights are known", session::permissionsKnown);
+                Await.until("the user's rights are known", session::permissionsKnown);
                 assertThat(session.missing()).isEmpty();
 
                 cluster.server(0).kill();
-                Eventually.isTrue("the seed is missed", () -> reachable(session) == 2);
+                Await.until("the seed is missed", () -> reachable(session) == 2);
                 long before = session.latest().timeMicros();
-                Eventually.isTrue(
-                        "the others are still asked", () -> session.latest().timeMicros() > before + 1_000_000);
+                Await.until("the others are still asked", () -> session.latest().timeMicros() > before + 1_000_000);
                 assertThat(reachable(session)).isEqualTo(2);
                 NodeStatus stale = statusAt(session, seed);
                 assertThat(stale.asOfMicros()).isPositive().isLessThan(before);
@@ -54,8 +54,8 @@ class RemoteSessionTest {
                         .singleElement()
                         .satisfies(trouble -> assertThat(trouble.sinceMicros()).isGreaterThan(stale.asOfMicros() - 1));
 
-                try (RealRedis again = RealRedis.startOn(seed.port(), "--cluster-enabled", "yes")) {
-                    Eventually.isTrue(
+                try (RedisProcess again = RedisProcess.startOn(seed.port(), "--cluster-enabled", "yes")) {
+                    Await.until(
                             "somebody answers there again",
                             () -> session.troubles().stream()
                                     .noneMatch(trouble -> trouble.node().port()
@@ -67,7 +67,7 @@ class RemoteSessionTest {
 
     @Test
     void aRestrictedUserSeesWhatItMayAndIsToldWhatIsMissing() {
-        try (RealCluster cluster = RealCluster.start(2, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             cluster.everywhere("ACL", "SETUSER", "looker", "on", ">sesame", "+cluster|slots", "+cluster|myid", "+ping");
             cluster.everywhere(
                     "ACL",
@@ -86,18 +86,18 @@ class RemoteSessionTest {
                     ConnectionSettings.to("test", List.of(cluster.server(0).address()));
             try (RemoteSession looker = open(settings.withUser("looker"), password("looker", "sesame"));
                     RemoteSession reader = open(settings.withUser("reader"), password("reader", "sesame"))) {
-                Eventually.isTrue("the looker sees both nodes", () -> reachable(looker) == 2);
+                Await.until("the looker sees both nodes", () -> reachable(looker) == 2);
                 assertThat(looker.latest().topology().assignedSlots().size()).isEqualTo(HashSlot.COUNT);
                 assertThat(looker.missing()).extracting(Permission::command).contains("cluster|nodes", "info");
                 assertThat(looker.permissionsKnown()).isFalse();
                 assertThat(looker.troubles()).isEmpty();
 
-                Eventually.isTrue("the reader's rights are known", reader::permissionsKnown);
+                Await.until("the reader's rights are known", reader::permissionsKnown);
                 assertThat(reader.missing())
                         .extracting(Permission::command)
                         .contains("cluster|setslot", "cluster|info", "config|set", "migrate")
                         .doesNotContain("cluster|nodes", "info", "cluster|meet");
-                Eventually.isTrue(
+                Await.until(
                         "the reader sees all slots",
                         () -> reader.latest().health().coveredSlots().size() == HashSlot.COUNT);
             }
@@ -106,14 +106,14 @@ class RemoteSessionTest {
 
     @Test
     void masterAndReplicasAreFoundThroughAReplica() {
-        try (RealRedis master = RealRedis.start();
-                RealRedis first = replicaOf(master);
-                RealRedis second = replicaOf(master);
-                RealRedis chained = replicaOf(second)) {
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess first = replicaOf(master);
+                RedisProcess second = replicaOf(master);
+                RedisProcess chained = replicaOf(second)) {
             ConnectionSettings settings = ConnectionSettings.to(
                     "test", List.of(new NodeAddress("localhost", first.address().port(), 0)));
             try (RemoteSession session = open(settings, SecretSupplier.NONE)) {
-                Eventually.isTrue(
+                Await.until(
                         "four servers are linked",
                         () -> session.latest().health().ok()
                                 && session.latest().topology().nodes().size() == 4
@@ -126,7 +126,7 @@ class RemoteSessionTest {
                         .contains(nodeAt(session, second.address()).id());
 
                 second.kill();
-                Eventually.isTrue("its death is seen", () -> reachable(session) == 3);
+                Await.until("its death is seen", () -> reachable(session) == 3);
                 assertThat(session.latest().topology().nodes()).hasSize(4);
                 assertThat(session.latest().health().ok()).isFalse();
             }
@@ -135,10 +135,10 @@ class RemoteSessionTest {
 
     @Test
     void aSingleServerStandsAlone() {
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 RemoteSession session =
                         open(ConnectionSettings.to("test", List.of(server.address())), SecretSupplier.NONE)) {
-            Eventually.isTrue("it answers", () -> reachable(session) == 1);
+            Await.until("it answers", () -> reachable(session) == 1);
             assertThat(session.latest().topology().shape()).isEqualTo(Shape.STANDALONE);
             assertThat(session.latest().health().ok()).isTrue();
         }
@@ -163,12 +163,11 @@ class RemoteSessionTest {
     }
 
     /** Returns when the master has sent it everything: who asks while a copy is made for another has to wait. */
-    private static RealRedis replicaOf(RealRedis master) {
-        RealRedis replica = RealRedis.start(
+    private static RedisProcess replicaOf(RedisProcess master) {
+        RedisProcess replica = RedisProcess.start(
                 "--replicaof", master.address().host(), "" + master.address().port());
         String linked = "Synchronization with replica " + replica.address().hostAndPort() + " succeeded";
-        Eventually.isTrue(
-                () -> linked + ":\n" + master.log(), () -> master.log().contains(linked));
+        Await.until(() -> linked + ":\n" + master.log(), () -> master.log().contains(linked));
         return replica;
     }
 

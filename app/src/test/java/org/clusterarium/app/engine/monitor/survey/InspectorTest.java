@@ -9,9 +9,6 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.deployment.AddressMap;
@@ -24,6 +21,9 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotLoad;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class InspectorTest {
 
     @Test
     void keysAndBytesOfSlotsConfigurationAndEpochsAreFound() {
-        try (RealCluster cluster = RealCluster.start(3, 1);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
                 ServerGateway gateway = observer()) {
             long expected = 0;
             for (int i = 0; i < KEYS; i++) {
@@ -71,7 +71,7 @@ class InspectorTest {
 
     @Test
     void oneBigKeyAmongThousandsOfSmallOnesIsNotMissed() {
-        try (RealCluster cluster = RealCluster.start(3, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 ServerGateway gateway = observer()) {
             for (int i = 0; i < 4_000; i++) {
                 for (int server = 0; server < 3; server++) {
@@ -90,7 +90,7 @@ class InspectorTest {
 
     @Test
     void whereKeysOfOpenAndUnownedSlotsLieIsFoundAndWhoIsSilent() {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-require-full-coverage", "no");
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-require-full-coverage", "no");
                 ServerGateway gateway = observer()) {
             int slot = (int) ((NodeReply.Int) cluster.send(0, "CLUSTER", "KEYSLOT", "{3560}a")).value();
             int owner = slot < 5461 ? 0 : slot < 10922 ? 1 : 2;
@@ -134,7 +134,7 @@ class InspectorTest {
     /** The server notes each refusal in its ACL log, and others watch how many there are. */
     @Test
     void whoMayNotAskIsRefusedOnlyAFewTimes() {
-        try (RealCluster cluster = RealCluster.start(3, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 ServerGateway gateway = observer()) {
             for (int server = 0; server < 3; server++) {
                 cluster.send(server, "SET", "key" + server, "1");
@@ -157,13 +157,13 @@ class InspectorTest {
 
     @Test
     void aServerOutsideAClusterHasNoSlotsAndSilenceIsRefused() {
-        try (RealRedis single = RealRedis.start();
+        try (RedisProcess single = RedisProcess.start();
                 ServerGateway gateway = observer()) {
             ClusterSurvey survey = look(gateway, List.of(single.address()), Set.of(Measure.KEYS));
             assertThat(survey.picture().topology().shape()).isEqualTo(Shape.STANDALONE);
             assertThat(survey.picture().topology().masters()).hasSize(1);
             single.kill();
-            Eventually.isTrue("its death is noticed", () -> {
+            Await.until("its death is noticed", () -> {
                 try {
                     look(gateway, List.of(single.address()), Set.of());
                     return false;
@@ -205,7 +205,7 @@ class InspectorTest {
         return new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     }
 
-    private static NodeId id(RealCluster cluster, int server) {
+    private static NodeId id(TestDeployment cluster, int server) {
         return new NodeId(cluster.send(server, "CLUSTER", "MYID").text().orElseThrow());
     }
 }

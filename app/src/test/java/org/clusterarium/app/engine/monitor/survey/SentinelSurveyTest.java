@@ -14,8 +14,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.app.support.RespServer;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -23,6 +21,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SentinelChannels;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +85,7 @@ class SentinelSurveyTest {
         gateway.trustOnly(List.of(NodeAddress.of("127.0.0.1", 1)));
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         RespServer.Failure closed = new RespServer.Failure("NOAUTH Authentication required.");
-        try (RealRedis server = RealRedis.start();
+        try (RedisProcess server = RedisProcess.start();
                 ServerGateway admin = ServerGateway.forCommandLine(
                         GatewayOptions.plain(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT));
                 RespServer liar = new RespServer(() -> words -> {
@@ -111,11 +112,11 @@ class SentinelSurveyTest {
 
     @Test
     void aServerThatWasDownWhenItWasTakenForASentinelIsLoggedInToLater() {
-        int port = RealRedis.freePort();
+        int port = FreePorts.next(1);
         NodeAddress address = NodeAddress.of("127.0.0.1", port);
         assertThat(survey.of(List.of(address), SentinelReports.EMPTY).isEmpty()).isTrue();
-        try (RealRedis server = RealRedis.startOn(port, "--requirepass", "sesame")) {
-            Eventually.isTrue(
+        try (RedisProcess server = RedisProcess.startOn(port, "--requirepass", "sesame")) {
+            Await.until(
                     "the server lets this user in",
                     () -> gateway.forPolling()
                             .ask(server.address(), NodeCommand.of("PING"))

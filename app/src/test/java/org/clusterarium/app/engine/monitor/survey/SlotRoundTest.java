@@ -20,7 +20,6 @@ import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;
 import org.clusterarium.app.engine.monitor.survey.SlotRound.SlotBoard;
 import org.clusterarium.app.support.DatabaseCluster;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -33,6 +32,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.model.watch.SlotReadings.Gap;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 
 class SlotRoundTest {
@@ -43,7 +43,7 @@ class SlotRoundTest {
 
     @Test
     void keysAndMemoryOfEverySlotAreFoundOnServersWithoutSlotStats() {
-        try (RealCluster cluster = RealCluster.start(2, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             int slot = HashSlot.of("user:1".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
@@ -91,7 +91,7 @@ class SlotRoundTest {
 
     @Test
     void oneBigKeyDoesNotCountForAllKeysOfItsSlot() {
-        try (RealCluster cluster = RealCluster.start(1, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             List<Integer> slots = new ArrayList<>();

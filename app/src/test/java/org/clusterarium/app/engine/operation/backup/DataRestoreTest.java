@@ -15,8 +15,6 @@ import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
@@ -24,6 +22,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,7 @@ class DataRestoreTest {
     @BeforeEach
     void saveKeys() throws IOException {
         Path file = folder.resolve("dump.rdb");
-        try (RealRedis source = RealRedis.start("--enable-debug-command", "yes");
+        try (RedisProcess source = RedisProcess.start("--enable-debug-command", "yes");
                 OutputStream sink = Files.newOutputStream(file)) {
             admin.ask(source.address(), NodeCommand.of("DEBUG", "POPULATE", "" + KEYS, "key", "" + VALUE_BYTES));
             admin.download(source.address(), sink);
@@ -101,13 +101,13 @@ class DataRestoreTest {
         };
     }
 
-    private boolean restore(RealCluster cluster, DataSource data) throws IOException {
+    private boolean restore(TestDeployment cluster, DataSource data) throws IOException {
         TargetCluster target = new TargetCluster(admin, cluster.addresses());
         return new DataRestore(target, data, step, () -> {}).run();
     }
 
     /** @param first the server that has the first slots now */
-    private void assertWhole(RealCluster cluster, int first) {
+    private void assertWhole(TestDeployment cluster, int first) {
         int[] counts = new int[MASTERS];
         for (int i = 0; i < KEYS; i++) {
             String key = "key:" + i;
@@ -127,7 +127,7 @@ class DataRestoreTest {
 
     @Test
     void aConnectionThatWasCutIsOpenedAgain() throws IOException {
-        try (RealCluster cluster = RealCluster.start(MASTERS, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(MASTERS, 0)) {
             assertThat(restore(cluster, disturbed((node, writer) -> writer.close())))
                     .isTrue();
             assertWhole(cluster, 0);
@@ -136,7 +136,7 @@ class DataRestoreTest {
 
     @Test
     void theSuccessorOfAMasterGetsAllKeysAgain() throws IOException {
-        try (RealCluster cluster = RealCluster.start(MASTERS, MASTERS)) {
+        try (TestDeployment cluster = TestDeployment.cluster(MASTERS, MASTERS)) {
             NodeAddress first = cluster.server(0).address();
             AtomicInteger killed = new AtomicInteger();
             DataSource data = disturbed((node, writer) -> {
@@ -152,7 +152,7 @@ class DataRestoreTest {
 
     @Test
     void whatWasStoppedCanBeRepeated() throws IOException {
-        try (RealCluster cluster = RealCluster.start(MASTERS, 0)) {
+        try (TestDeployment cluster = TestDeployment.cluster(MASTERS, 0)) {
             List<DataRestore> running = new ArrayList<>();
             DataSource data = disturbed((node, writer) -> running.getFirst().stop());
             running.add(new DataRestore(new TargetCluster(admin, cluster.addresses()), data, step, () -> {}));

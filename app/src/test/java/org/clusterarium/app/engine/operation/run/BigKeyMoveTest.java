@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Operations;
@@ -20,6 +19,7 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +32,7 @@ class BigKeyMoveTest {
 
     @Test
     void aBigKeyIsNamedBeforeAndSurvivesTheMove() {
-        try (RealCluster cluster = RealCluster.start(3, 0, "--cluster-node-timeout", "15000");
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000");
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             int slot = HashSlot.of("{b}ig".getBytes(StandardCharsets.UTF_8));
             int owner = slot / 5_462;

@@ -17,14 +17,14 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ImportPlanner;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +38,8 @@ class ImportLoginTest {
 
     @Test
     void theSourceHasALoginOfItsOwnThatIsWrittenDownNowhere() throws IOException {
-        try (RealCluster cluster = RealCluster.start(2, 0);
-                RealRedis source = RealRedis.start();
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
+                RedisProcess source = RedisProcess.start();
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             fillAndLock(source);
             session.switchMode(ConnectionMode.OPERATE, "");
@@ -79,7 +79,7 @@ class ImportLoginTest {
         return databases;
     }
 
-    private static void fillAndLock(RealRedis source) {
+    private static void fillAndLock(RedisProcess source) {
         try (ServerGateway admin = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             for (int i = 0; i < KEYS; i++) {
                 send(admin, source, NodeCommand.of("SET", "key:" + i, "value"));
@@ -89,7 +89,7 @@ class ImportLoginTest {
         }
     }
 
-    private static void send(ServerGateway admin, RealRedis source, NodeCommand command) {
+    private static void send(ServerGateway admin, RedisProcess source, NodeCommand command) {
         assertThat(admin.send(source.address(), command).toCompletableFuture().join())
                 .isEqualTo(NodeReply.Text.of("OK"));
     }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Operations;
@@ -18,6 +16,8 @@ import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 
 /** A slot of the first of three masters that moves to the second while a client writes. */
 final class MovingSlot {
@@ -32,7 +32,7 @@ final class MovingSlot {
     }
 
     /** The slot goes from the first master to the second. */
-    static Plan plan(Operations operations, RealCluster cluster) {
+    static Plan plan(Operations operations, TestDeployment cluster) {
         NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").text().orElseThrow());
         return ReshardPlanner.plan(
                 done(operations.inspection().survey(Set.of())).picture(),
@@ -41,15 +41,15 @@ final class MovingSlot {
 
     /** Writes new keys to the first master as long as it takes them. */
     static final class Writer implements AutoCloseable {
-        private final RealCluster cluster;
+        private final TestDeployment cluster;
         private final ConcurrentLinkedQueue<String> acknowledged = new ConcurrentLinkedQueue<>();
         private final Thread thread = new Thread(this::write, "writer");
         private volatile boolean stopped;
 
-        Writer(RealCluster cluster) {
+        Writer(TestDeployment cluster) {
             this.cluster = cluster;
             thread.start();
-            Eventually.isTrue("it writes", () -> !acknowledged.isEmpty());
+            Await.until("it writes", () -> !acknowledged.isEmpty());
         }
 
         private void write() {

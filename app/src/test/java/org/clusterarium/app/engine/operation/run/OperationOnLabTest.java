@@ -19,7 +19,6 @@ import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.app.engine.monitor.lab.SimulatedSession;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.operation.OperationContext;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -49,6 +48,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,8 +64,7 @@ class OperationOnLabTest {
     void aNewNodeJoinsTakesSlotsAndLeaves() throws LabStartException {
         try (LabSession session = LabSession.start("test", QUICK, Optional.of(OperationOnLabTest::work))) {
             NodeAddress left = joinAndLeave(session.cluster());
-            Eventually.isTrue(
-                    "no boot can bring it back", () -> !session.addresses().contains(left));
+            Await.until("no boot can bring it back", () -> !session.addresses().contains(left));
         }
     }
 
@@ -85,7 +84,7 @@ class OperationOnLabTest {
             long began = System.nanoTime();
 
             done(operations.start(reshard(operations, 200), new OperationPace(0, 10)));
-            Eventually.isTrue("some have moved", () -> well(operations).doneSlots() >= 12);
+            Await.until("some have moved", () -> well(operations).doneSlots() >= 12);
 
             int moved = well(operations).doneSlots();
             assertThat(moved).isLessThanOrEqualTo((int) ((System.nanoTime() - began) / 100_000_000) + 4);
@@ -107,7 +106,7 @@ class OperationOnLabTest {
                         place, broken, place.guide().ownFolder().orElseThrow().resolve("backups")))) {
             Operations operations = done(session.lab()).operations().orElseThrow();
             done(operations.start(BackupPlanner.plan(picture(operations), false), OperationPace.FULL));
-            Eventually.isTrue(
+            Await.until(
                     "it fails", () -> operations.current().orElseThrow().state().phase() == OperationPhase.FAILED);
 
             run(operations, reshard(operations, 10));
@@ -126,18 +125,18 @@ class OperationOnLabTest {
             Operations operations = lab.operations().orElseThrow();
             NodeId target = picture(operations).topology().masters().getFirst().id();
             done(operations.start(reshard(operations, 200), new OperationPace(0, 10)));
-            Eventually.isTrue("some have moved", () -> well(operations).doneSlots() > 0);
+            Await.until("some have moved", () -> well(operations).doneSlots() > 0);
             done(lab.inject(new Fault.KillNode(target)));
             operations.setPace(OperationPace.FULL);
             if (replicas == 0) {
-                Eventually.isTrue("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
+                Await.until("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
                 assertThat(state(operations).doubts()).isNotEmpty();
                 done(lab.inject(new Fault.BootNode(target)));
-                Eventually.isTrue(
+                Await.until(
                         "it is back", () -> lab.latest().health().coveredSlots().equals(SlotSet.ALL));
                 operations.resume();
             }
-            Eventually.isTrue("it is done", () -> state(operations).phase() == OperationPhase.DONE);
+            Await.until("it is done", () -> state(operations).phase() == OperationPhase.DONE);
 
             assertThat(state(operations).doubts()).isEmpty();
         }
@@ -170,7 +169,7 @@ class OperationOnLabTest {
                     picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, false));
             done(lab.inject(new Fault.KillNode(newcomer.id())));
             done(operations.start(leave, OperationPace.FULL));
-            Eventually.isTrue(
+            Await.until(
                     "it is to be reset",
                     () -> well(operations).state().steps(StepStatus.BEGUN).stream()
                             .anyMatch(step -> step.step() instanceof PlanStep.Reset));
@@ -204,7 +203,7 @@ class OperationOnLabTest {
             victim.complete(lab);
             Operations operations = lab.operations().orElseThrow();
             done(operations.start(BackupPlanner.plan(picture(operations), false), OperationPace.FULL));
-            Eventually.isTrue(
+            Await.until(
                     "it is done",
                     () -> operations.current().orElseThrow().state().phase() == OperationPhase.DONE);
             assertThat(saved.toFile().list()).hasSize(4);
@@ -238,7 +237,7 @@ class OperationOnLabTest {
                     .sorted(ClusterNode.BY_LOWEST_SLOT)
                     .toList());
             done(operations.start(BackupPlanner.plan(picture, false), OperationPace.FULL));
-            Eventually.isTrue(
+            Await.until(
                     "it has failed",
                     () -> operations.current().orElseThrow().state().phase() == OperationPhase.FAILED);
             OperationState state = operations.current().orElseThrow().state();
@@ -277,7 +276,7 @@ class OperationOnLabTest {
                 operations,
                 RemoveNodePlanner.plan(
                         picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, true)));
-        Eventually.isTrue("it is gone", () -> size(shown) == 6);
+        Await.until("it is gone", () -> size(shown) == 6);
         return address;
     }
 
@@ -302,7 +301,7 @@ class OperationOnLabTest {
     }
 
     private static void awaitDone(Operations operations) {
-        Eventually.isTrue("it is done", () -> well(operations).state().phase() == OperationPhase.DONE);
+        Await.until("it is done", () -> well(operations).state().phase() == OperationPhase.DONE);
     }
 
     private static OperationProgress well(Operations operations) {

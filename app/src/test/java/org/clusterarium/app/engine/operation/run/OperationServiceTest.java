@@ -15,9 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Operation;
@@ -46,6 +43,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +62,7 @@ class OperationServiceTest {
 
     @Test
     void slotsMoveWithPauseAndResumeAndTheWayBackIsKnown() {
-        try (RealCluster cluster = RealCluster.start(3, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.addresses().subList(0, 1))) {
             fill(cluster);
             Operations operations = session.operations().orElseThrow();
@@ -113,9 +113,9 @@ class OperationServiceTest {
 
     @Test
     void aNodeJoinsAndLeavesAReplicaTakesOverAndStrangersAreRefused() {
-        try (RealCluster cluster = RealCluster.start(3, 1, "--repl-diskless-sync-delay", "0");
-                RealRedis empty = RealRedis.start("--cluster-enabled", "yes");
-                RealRedis plain = RealRedis.start();
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--repl-diskless-sync-delay", "0");
+                RedisProcess empty = RedisProcess.start("--cluster-enabled", "yes");
+                RedisProcess plain = RedisProcess.start();
                 RemoteSession session = open(cluster.addresses().subList(0, 1))) {
             fill(cluster);
             session.switchMode(ConnectionMode.OPERATE, "");
@@ -134,7 +134,7 @@ class OperationServiceTest {
 
             NodeId master = id(cluster, 0);
             NodeId replica = id(cluster, 3);
-            Eventually.isTrue(
+            Await.until(
                     "the replica is in sync",
                     () -> picture(operations).factsOf(replica).masterLinkUp());
             run(
@@ -148,7 +148,7 @@ class OperationServiceTest {
                     RemoveNodePlanner.plan(
                             picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, false)));
             assertThat(picture(operations).topology().node(newcomer.id())).isEmpty();
-            Eventually.isTrue(
+            Await.until(
                     "the watcher sees it no more",
                     () -> session.latest().topology().nodes().size() == 4);
 
@@ -156,7 +156,7 @@ class OperationServiceTest {
             EmptyNode back = done(operations.inspection().candidate(empty.address()));
             Plan again = AddNodePlanner.asMaster(picture(operations), back, Optional.of(RebalanceRequest.bySlots()));
             done(operations.start(again, OperationPace.FULL));
-            Eventually.isTrue(
+            Await.until(
                     "it says what it waits for",
                     () -> TestOperations.now(operations).awaited().isPresent());
             assertThat(TestOperations.now(operations).awaited().orElseThrow().text())
@@ -169,7 +169,7 @@ class OperationServiceTest {
 
     @Test
     void whatADeadApplicationLeftIsFoundAndResumedRolledBackOrLeft() throws IOException {
-        try (RealCluster cluster = RealCluster.start(3, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.addresses())) {
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
@@ -225,7 +225,7 @@ class OperationServiceTest {
     }
 
     /** As it is when the process dies after a key was copied and before its slot changed hands. */
-    private String copyKey(RealCluster cluster, int number) {
+    private String copyKey(TestDeployment cluster, int number) {
         String slot = Integer.toString(number);
         cluster.send(2, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(cluster, 1).value());
         cluster.send(2, "ASKING");
@@ -253,7 +253,7 @@ class OperationServiceTest {
                         .sum();
     }
 
-    private static void fill(RealCluster cluster) {
+    private static void fill(TestDeployment cluster) {
         for (int i = 0; i < KEYS; i++) {
             boolean isStored = false;
             for (int server = 0; server < 3 && !isStored; server++) {
@@ -262,7 +262,7 @@ class OperationServiceTest {
         }
     }
 
-    private static long keys(RealCluster cluster) {
+    private static long keys(TestDeployment cluster) {
         long keys = 0;
         for (int server = 0; server < cluster.addresses().size(); server++) {
             boolean isMaster = cluster.send(server, "INFO", "replication")
@@ -292,7 +292,7 @@ class OperationServiceTest {
         return node(operations, id).slots().size();
     }
 
-    private static NodeId id(RealCluster cluster, int server) {
+    private static NodeId id(TestDeployment cluster, int server) {
         return new NodeId(cluster.send(server, "CLUSTER", "MYID").text().orElseThrow());
     }
 

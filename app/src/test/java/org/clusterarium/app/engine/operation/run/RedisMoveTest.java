@@ -7,13 +7,13 @@ import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,18 +32,17 @@ class RedisMoveTest {
     private Path folder;
 
     @AutoClose
-    private RealCluster cluster;
+    private TestDeployment cluster;
 
     @BeforeEach
     void fill() {
-        cluster = RealCluster.start(
+        cluster = TestDeployment.cluster(
                 TestServer.REDIS_8_6, 3, 3, "--cluster-node-timeout", "2000", "--repl-diskless-sync-delay", "0");
         for (int i = 0; i < KEYS; i++) {
             cluster.send(0, "SET", MovingSlot.TAG + i, "x");
         }
         for (int replica : List.of(REPLICA_OF_SOURCE, REPLICA_OF_TARGET)) {
-            Eventually.isTrue(
-                    "a replica has all data", () -> replication(replica).contains("master_link_status:up"));
+            Await.until("a replica has all data", () -> replication(replica).contains("master_link_status:up"));
         }
     }
 
@@ -81,11 +80,10 @@ class RedisMoveTest {
         try (RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             Operations operations = beginSlowly(session);
             cluster.send(replica, "CLUSTER", "FAILOVER", "FORCE");
-            Eventually.isTrue(
-                    "the replica takes over", () -> replication(replica).contains("role:master"));
+            Await.until("the replica takes over", () -> replication(replica).contains("role:master"));
             sendQuickly();
             // the step fails, and begins again with the new master
-            Eventually.isTrue(
+            Await.until(
                     "it is done", () -> TestOperations.now(operations).state().phase() == OperationPhase.DONE);
             assertThat(cluster.send(owner, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
                     .isEqualTo(new NodeReply.Int(KEYS));
@@ -118,7 +116,7 @@ class RedisMoveTest {
         cluster.everywhere("CONFIG", "SET", "rdb-key-save-delay", "20000");
         Operations operations = MovingSlot.operations(session);
         done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL));
-        Eventually.isTrue("a migration is under way", () -> !tasks(1).isEmpty());
+        Await.until("a migration is under way", () -> !tasks(1).isEmpty());
         return operations;
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.app.support.MigratingCluster;
 import org.clusterarium.app.support.MigratingCluster.Kind;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -29,6 +28,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,9 +52,9 @@ class ServerMoveTest {
             Operations operations = operations(session);
             cluster.hold(true);
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("keys travel", () -> cluster.sends(1));
+            Await.until("keys travel", () -> cluster.sends(1));
             if (kind == Kind.REDIS) {
-                Eventually.isTrue("it is told how many", () -> now(operations).movedKeys() > 0);
+                Await.until("it is told how many", () -> now(operations).movedKeys() > 0);
                 assertThat(now(operations).estimated()).isTrue();
             }
             assertThat(now(operations).doneSlots()).isZero();
@@ -80,7 +80,7 @@ class ServerMoveTest {
             Operations operations = operations(session);
             cluster.hold(true);
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("keys travel", () -> cluster.sends(1));
+            Await.until("keys travel", () -> cluster.sends(1));
             operations.pause();
             awaitPhase(operations, OperationPhase.PAUSED);
             assertThat(cluster.sends(0)).isFalse();
@@ -117,7 +117,7 @@ class ServerMoveTest {
             }
             done(operations.resumeUnfinished(
                     done(operations.unfinished()).getFirst().id(), OperationPace.FULL));
-            Eventually.isTrue("keys travel", () -> cluster.sends(1));
+            Await.until("keys travel", () -> cluster.sends(1));
             cluster.hold(false);
             awaitPhase(operations, OperationPhase.DONE);
             assertThat(cluster.changes(asked)).as("begun once").hasSize(1);
@@ -133,7 +133,7 @@ class ServerMoveTest {
             Operations operations = operations(session);
             cluster.hold(true);
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("keys travel", () -> cluster.sends(1));
+            Await.until("keys travel", () -> cluster.sends(1));
             cluster.hold(false);
             cluster.forget(0);
             awaitPhase(operations, OperationPhase.DONE);
@@ -150,7 +150,7 @@ class ServerMoveTest {
             String ofTarget = "Ran out of memory (OOM) during slot import";
             cluster.fail(kind == Kind.REDIS ? ofTarget : "Connection lost to target.", ofTarget);
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("it has failed", () -> now(operations).state().phase() == OperationPhase.FAILED);
+            Await.until("it has failed", () -> now(operations).state().phase() == OperationPhase.FAILED);
             Reason reason = now(operations).state().reason(0).orElseThrow();
             assertThat(reason.text()).contains(ofTarget);
             assertThat(Remedy.of(reason)).isEqualTo(Remedy.MORE_MEMORY);
@@ -159,7 +159,7 @@ class ServerMoveTest {
 
             cluster.fail("", "");
             operations.resume();
-            Eventually.isTrue("it is done", () -> now(operations).state().phase() == OperationPhase.DONE);
+            Await.until("it is done", () -> now(operations).state().phase() == OperationPhase.DONE);
         }
     }
 
@@ -171,7 +171,7 @@ class ServerMoveTest {
             Operations operations = operations(session);
             cluster.fail("Unpaused before migration completed (migration may have succeeded with lost writes)", "");
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("it is tried again", () -> cluster.changes(0).size() > 1);
+            Await.until("it is tried again", () -> cluster.changes(0).size() > 1);
             cluster.fail("", "");
             awaitPhase(operations, OperationPhase.DONE);
             assertThat(cluster.slots(1)).isEqualTo(SHARE + SLOTS);
@@ -190,9 +190,9 @@ class ServerMoveTest {
                     0,
                     NodeCommand.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "5000", "5001", "NODE", cluster.id(2)));
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            Eventually.isTrue("keys travel", () -> cluster.sends(1));
+            Await.until("keys travel", () -> cluster.sends(1));
             operations.pause();
-            Eventually.isTrue("a pause is wanted", () -> now(operations).state().phase() == OperationPhase.PAUSING);
+            Await.until("a pause is wanted", () -> now(operations).state().phase() == OperationPhase.PAUSING);
             cluster.hold(false);
             awaitPhase(operations, OperationPhase.PAUSED);
             assertThat(cluster.changes(0)).containsOnly("MIGRATESLOTS");

@@ -13,7 +13,6 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.session.Sessions;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
@@ -22,6 +21,7 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 
 /** What the window does with operations, for tests. */
 final class TestOperations {
@@ -50,7 +50,7 @@ final class TestOperations {
 
     /** Fails at once if a step does. */
     static void awaitPhase(Operations operations, OperationPhase phase) {
-        Eventually.isTrue("the operation is " + phase, () -> {
+        Await.until("the operation is " + phase, () -> {
             OperationProgress now = now(operations);
             assertThat(now.problem()).isEmpty();
             assertThat(now.state().steps(StepStatus.FAILED))

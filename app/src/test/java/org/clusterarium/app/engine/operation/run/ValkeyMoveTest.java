@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class ValkeyMoveTest {
     /** Its own migration would put writes to database 0 into the last database that holds keys. */
     @Test
     void withSeveralDatabasesEachWriteStaysInItsOwn() {
-        try (RealCluster cluster = start("--cluster-databases", "4");
+        try (TestDeployment cluster = start("--cluster-databases", "4");
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x");
@@ -48,7 +48,7 @@ class ValkeyMoveTest {
 
     @Test
     void aPauseCancelsItsOwnMigrationAndGoingOnBeginsAnother() {
-        try (RealCluster cluster = start("--enable-debug-command", "yes");
+        try (TestDeployment cluster = start("--enable-debug-command", "yes");
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x");
@@ -57,7 +57,7 @@ class ValkeyMoveTest {
             try (MovingSlot.Writer writer = new MovingSlot.Writer(cluster)) {
                 cluster.send(0, "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
                 done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL));
-                Eventually.isTrue("a migration is under way", () -> migrations(cluster) == 1);
+                Await.until("a migration is under way", () -> migrations(cluster) == 1);
                 operations.pause();
                 awaitPhase(operations, OperationPhase.PAUSED);
                 assertThat(cluster.send(0, "EXISTS", MovingSlot.TAG + 1)).isEqualTo(new NodeReply.Int(1));
@@ -75,7 +75,7 @@ class ValkeyMoveTest {
     /** Its own migration would make the target evict all it has. */
     @Test
     void aCacheThatIsNearlyFullGetsKeysOneByOne() {
-        try (RealCluster cluster = start();
+        try (TestDeployment cluster = start();
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < KEYS; i++) {
                 cluster.send(0, "SET", MovingSlot.TAG + i, "x".repeat(10_000));
@@ -90,13 +90,13 @@ class ValkeyMoveTest {
         }
     }
 
-    private static RealCluster start(String... options) {
+    private static TestDeployment start(String... options) {
         List<String> all = new ArrayList<>(List.of("--cluster-node-timeout", "15000"));
         all.addAll(List.of(options));
-        return RealCluster.start(TestServer.VALKEY_9, 3, 0, all.toArray(String[]::new));
+        return TestDeployment.cluster(TestServer.VALKEY_9, 3, 0, all.toArray(String[]::new));
     }
 
-    private static int migrations(RealCluster cluster) {
+    private static int migrations(TestDeployment cluster) {
         return cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS") instanceof NodeReply.Array list
                 ? list.items().size()
                 : 0;

@@ -10,9 +10,6 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -30,12 +27,15 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 
 class AgreementStepTest {
     @Test
     void aMovedSlotThatNobodyClaimsGoesToItsNewOwnerAgain() {
-        try (RealCluster cluster = RealCluster.start(2, 0);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").text().orElseThrow());
@@ -50,7 +50,7 @@ class AgreementStepTest {
                     List.of(),
                     new PlanStep.MoveSlots(
                             new SlotMove(now.myself().orElseThrow().id(), target, SlotSet.ofSlots(List.of(7)))));
-            Eventually.isTrue("the nodes agree", step::isFinished);
+            Await.until("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             assertThat(cluster.send(1, "CLUSTER", "NODES").text().orElseThrow()).contains("connected 7 8192-16383");
         }
@@ -59,8 +59,8 @@ class AgreementStepTest {
     /** The one MEET of a repair is lost on nodes that were told to forget the stranger a moment ago. */
     @Test
     void membersMeetAStrangerUntilTheyKnowIt() {
-        try (RealCluster cluster = RealCluster.start(2, 0);
-                RealRedis stranger = RealRedis.start("--cluster-enabled", "yes");
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
+                RedisProcess stranger = RedisProcess.start("--cluster-enabled", "yes");
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             ClusterTopology now = ClusterNodesParser.parse(
@@ -76,7 +76,7 @@ class AgreementStepTest {
             PlannedNode planned = new PlannedNode(itself.id(), stranger.address(), "");
             NodeId member = now.nodes().get(0).id();
             RunningStep step = step(gateway, now, List.of(planned), new PlanStep.Meet(member, itself.id()));
-            Eventually.isTrue("the nodes agree", step::isFinished);
+            Await.until("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             assertThat(cluster.send(1, "CLUSTER", "NODES").text().orElseThrow())
                     .contains(itself.id().value());
@@ -86,7 +86,7 @@ class AgreementStepTest {
     /** Gossip brings a dead node back to whoever had forgotten it long before the others. */
     @Test
     void whoLearnsOfADepartedNodeAgainForgetsItAgain() {
-        try (RealCluster cluster = RealCluster.start(3, 1);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             NodeId dead = new NodeId(cluster.send(3, "CLUSTER", "MYID").text().orElseThrow());
@@ -94,7 +94,7 @@ class AgreementStepTest {
                     cluster.send(0, "CLUSTER", "NODES").text().orElseThrow());
             cluster.server(3).kill();
             RunningStep step = step(gateway, now, List.of(), new PlanStep.Forget(dead, List.of()));
-            Eventually.isTrue("the nodes agree", step::isFinished);
+            Await.until("the nodes agree", step::isFinished);
             assertThat(step.failure()).isEmpty();
             for (int i = 0; i < 3; i++) {
                 assertThat(cluster.send(i, "CLUSTER", "NODES").text().orElseThrow())

@@ -10,8 +10,6 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -23,13 +21,15 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 
 class DeleteSlotsStepTest {
     @Test
     void aSlotWithKeysInAnotherDatabaseKeepsItsOwner() {
-        try (RealCluster cluster = RealCluster.start(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3");
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0, "--cluster-databases", "3");
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
             ClusterTopology now = ClusterNodesParser.parse(
@@ -55,7 +55,7 @@ class DeleteSlotsStepTest {
         OperationContext servers = new OperationContext(gateway.forSteps(), SecretSupplier.NONE, gateway, Path.of(""));
         RunningStep step = RunningStep.start(
                 StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT), new DeleteSlotsStep(planned));
-        Eventually.isTrue("the step ends", step::isFinished);
+        Await.until("the step ends", step::isFinished);
         return step;
     }
 }

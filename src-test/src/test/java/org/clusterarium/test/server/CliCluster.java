@@ -1,8 +1,8 @@
 package org.clusterarium.test.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.test.server.ServerProcess.Kind.JAVA_NODE;
-import static org.clusterarium.test.server.ServerProcess.Kind.REDIS_SERVER;
+import static org.clusterarium.test.server.CliNode.Kind.JAVA_NODE;
+import static org.clusterarium.test.server.CliNode.Kind.REDIS_SERVER;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.clusterarium.test.server.ServerProcess.Kind;
+import org.clusterarium.test.server.CliNode.Kind;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.Needed;
 
-/** Nodes of both kinds as processes, administrated with Debian's redis-cli only. */
-public final class ServerCluster implements AutoCloseable {
+/** A cluster of {@link CliNode}s, real or Java, that is created and administered with redis-cli only. */
+public final class CliCluster implements AutoCloseable {
     private static final int NODE_TIMEOUT_MILLIS = 1500;
     private static final int TIMEOUT_SECONDS = 40;
     private static final int SPARE_PORTS = 2;
@@ -25,8 +26,8 @@ public final class ServerCluster implements AutoCloseable {
     private final Path folder;
     private final String password;
     private final String directives;
-    private final List<ServerProcess> nodes = new ArrayList<>();
-    private final Map<ServerProcess, String> hosts = new HashMap<>();
+    private final List<CliNode> nodes = new ArrayList<>();
+    private final Map<CliNode, String> hosts = new HashMap<>();
     private int nextPort;
 
     /**
@@ -35,7 +36,7 @@ public final class ServerCluster implements AutoCloseable {
      * @param password of every node, empty for none
      * @param directives more lines for every configuration file
      */
-    public ServerCluster(Path folder, String password, String directives) {
+    public CliCluster(Path folder, String password, String directives) {
         this.folder = folder;
         this.password = password;
         this.directives = """
@@ -53,7 +54,7 @@ public final class ServerCluster implements AutoCloseable {
         for (Kind kind : kinds) {
             launch(kind);
         }
-        nodes.forEach(ServerProcess::awaitAnswer);
+        nodes.forEach(CliNode::awaitAnswer);
     }
 
     /** Starts a real server on each of these addresses of the loopback net, as if they were hosts; one may be named more than once. */
@@ -64,44 +65,44 @@ public final class ServerCluster implements AutoCloseable {
             String place = "bind 127.0.0.1 " + address + "\ncluster-announce-ip " + address + "\n";
             hosts.put(launch(REDIS_SERVER, directives + place), address);
         }
-        nodes.forEach(ServerProcess::awaitAnswer);
+        nodes.forEach(CliNode::awaitAnswer);
     }
 
     /** Starts one more node, which is not yet in the cluster. */
-    public ServerProcess startAnother(Kind kind) throws IOException {
-        ServerProcess node = launch(kind);
+    public CliNode startAnother(Kind kind) throws IOException {
+        CliNode node = launch(kind);
         node.awaitAnswer();
         return node;
     }
 
-    private ServerProcess launch(Kind kind) throws IOException {
+    private CliNode launch(Kind kind) throws IOException {
         return launch(kind, directives);
     }
 
-    private ServerProcess launch(Kind kind, String lines) throws IOException {
-        ServerProcess node = ServerProcess.launch(kind, nextPort++, folder, lines, password);
+    private CliNode launch(Kind kind, String lines) throws IOException {
+        CliNode node = CliNode.launch(kind, nextPort++, folder, lines, password);
         nodes.add(node);
         return node;
     }
 
     /** What a node announces to the others. */
-    public String announced(ServerProcess node) {
+    public String announced(CliNode node) {
         return hosts.getOrDefault(node, "127.0.0.1") + ":" + node.port();
     }
 
     /** The node that started as this one, from 0. */
-    public ServerProcess node(int index) {
+    public CliNode node(int index) {
         return nodes.get(index);
     }
 
     /** The nodes that are there, in the order in which they started. */
-    public List<ServerProcess> nodes() {
+    public List<CliNode> nodes() {
         return nodes;
     }
 
     /** Of all nodes. */
     public List<Integer> ports() {
-        return nodes.stream().map(ServerProcess::port).toList();
+        return nodes.stream().map(CliNode::port).toList();
     }
 
     /** Of every node, empty for none. */
@@ -136,7 +137,7 @@ public final class ServerCluster implements AutoCloseable {
     /** Waits until every node knows every node and calls the cluster ok, and redis-cli finds nothing to complain about. */
     public void awaitAgreement() {
         String all = Integer.toString(nodes.size());
-        for (ServerProcess node : nodes) {
+        for (CliNode node : nodes) {
             Await.until(
                     "cluster ok, with " + all + " nodes, at " + node.address(),
                     TIMEOUT_SECONDS,
@@ -156,20 +157,20 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     /** Ends a node that has left the cluster. */
-    public void remove(ServerProcess node) {
+    public void remove(CliNode node) {
         nodes.remove(node);
         node.close();
     }
 
     /** Makes a node the replica of a master, and waits until it follows. */
-    public void replicate(ServerProcess replica, ServerProcess master) {
+    public void replicate(CliNode replica, CliNode master) {
         String masterId = master.id();
         assertThat(replica.cli("CLUSTER", "REPLICATE", masterId)).isEqualTo("OK");
         awaitFollowing(replica, master);
     }
 
     /** Waits until the replica's link to this master is up and the master counts it. */
-    public void awaitFollowing(ServerProcess replica, ServerProcess master) {
+    public void awaitFollowing(CliNode replica, CliNode master) {
         String port = Integer.toString(master.port());
         Await.until(
                 replica.address() + " follows " + master.address(),
@@ -187,7 +188,7 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     /** CLUSTER FAILOVER on the replica; afterwards the two have changed places. */
-    public void failOver(ServerProcess replica, ServerProcess master) {
+    public void failOver(CliNode replica, CliNode master) {
         long[] nextNanos = {System.nanoTime()};
         Await.until(
                 replica.address() + " is promoted",
@@ -206,10 +207,10 @@ public final class ServerCluster implements AutoCloseable {
     }
 
     /** Kills the master, waits for the replica's promotion, and starts the old master again as its replica. */
-    public void killAndRestart(ServerProcess master, ServerProcess replica) throws IOException {
+    public void killAndRestart(CliNode master, CliNode replica) throws IOException {
         master.kill();
         awaitMaster(replica);
-        for (ServerProcess node : nodes) {
+        for (CliNode node : nodes) {
             if (node != master) {
                 Await.until("cluster ok at " + node.address(), TIMEOUT_SECONDS, node::clusterIsOk, this::evidence);
             }
@@ -219,11 +220,11 @@ public final class ServerCluster implements AutoCloseable {
         awaitAgreement();
     }
 
-    private void awaitMaster(ServerProcess replica) {
+    private void awaitMaster(CliNode replica) {
         Await.until(replica.address() + " is promoted", TIMEOUT_SECONDS, () -> isMaster(replica), this::evidence);
     }
 
-    private static boolean isMaster(ServerProcess node) {
+    private static boolean isMaster(CliNode node) {
         return node.field("role", "INFO", "replication").equals("master");
     }
 
@@ -242,6 +243,6 @@ public final class ServerCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(ServerProcess::close);
+        nodes.forEach(CliNode::close);
     }
 }

@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.clusterarium.app.support.Eventually;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
@@ -34,17 +33,20 @@ import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.SentinelFiles;
 import org.clusterarium.simulator.scenario.ClusterLayout;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.Needed;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.ServerSetup;
 import org.clusterarium.testservers.TestServer;
 
 /** The lab of a lesson, made of real servers: the same hosts, roles and settings. Commands are typed into the real {@code redis-cli}. For Linux. */
-final class RealLab implements Lab, AutoCloseable {
+final class RealServerLab implements Lab, AutoCloseable {
     /** Each lab has loopback addresses of its own, so all can use the usual ports. */
     private static final AtomicInteger LABS = new AtomicInteger();
 
     private final RecordedTimeline timeline = new RecordedTimeline();
-    private final List<RealProcess> servers = new CopyOnWriteArrayList<>();
-    private final List<RealProcess> all = new CopyOnWriteArrayList<>();
+    private final List<ProcessFaultTarget> servers = new CopyOnWriteArrayList<>();
+    private final List<ProcessFaultTarget> all = new CopyOnWriteArrayList<>();
     private final Map<String, SmallDisk> disks = new ConcurrentHashMap<>();
     private final TestServer program;
     private final LabOptions options;
@@ -54,7 +56,7 @@ final class RealLab implements Lab, AutoCloseable {
     private final List<Fault> faults;
 
     /** @param faults all that will be injected: some need preparation */
-    RealLab(TestServer program, LabOptions options, List<Fault> faults, Path folder) {
+    RealServerLab(TestServer program, LabOptions options, List<Fault> faults, Path folder) {
         this.program = program;
         this.options = options;
         this.faults = faults;
@@ -100,7 +102,7 @@ final class RealLab implements Lab, AutoCloseable {
     }
 
     List<NodeAddress> seeds() {
-        return servers.stream().map(RealProcess::address).toList();
+        return servers.stream().map(ProcessFaultTarget::address).toList();
     }
 
     List<NodeAddress> sentinels() {
@@ -128,7 +130,7 @@ final class RealLab implements Lab, AutoCloseable {
 
     private void formGroups(SentinelFiles files) throws IOException {
         for (Candidate node : addresses.nodes()) {
-            RealProcess server = start(node, files.server(node.address(), ""));
+            ProcessFaultTarget server = start(node, files.server(node.address(), ""));
             server.identified(new NodeId("%040x".formatted(servers.size())));
             servers.add(server);
         }
@@ -138,7 +140,7 @@ final class RealLab implements Lab, AutoCloseable {
             start(node, files.sentinel(node.address(), ""), "--sentinel");
         }
         for (NodeAddress sentinel : sentinels()) {
-            Eventually.isTrue("the Sentinels know all", () -> files.isComplete(ask(sentinel, "info", "sentinel")));
+            Await.until("the Sentinels know all", () -> files.isComplete(ask(sentinel, "info", "sentinel")));
         }
     }
 
@@ -180,13 +182,13 @@ final class RealLab implements Lab, AutoCloseable {
             settings += "port %d\ncluster-announce-port %d\ncluster-announce-bus-port %d\n"
                     .formatted(address.port() + RealNetwork.BEHIND, address.port(), address.busPort());
         }
-        RealProcess server = start(node, settings);
+        ProcessFaultTarget server = start(node, settings);
         server.identified(new NodeId(ask(address, "cluster", "myid")));
         servers.add(server);
         return address;
     }
 
-    private RealProcess start(Candidate node, String settings, String... arguments) throws IOException {
+    private ProcessFaultTarget start(Candidate node, String settings, String... arguments) throws IOException {
         String name = node.host() + "-" + node.address().port();
         Path data = folder.resolve(node.host()).resolve(name);
         Optional<SmallDisk> disk = Optional.ofNullable(disks.get(node.host()));
@@ -196,11 +198,16 @@ final class RealLab implements Lab, AutoCloseable {
         List<String> command = new ArrayList<>(disk.map(SmallDisk::prefix).orElse(List.of()));
         command.addAll(List.of(program.server(), file.toString()));
         command.addAll(List.of(arguments));
-        RealProcess process =
-                new RealProcess(host(node.host()), node.address(), command, seen, folder.resolve(name + ".log"));
-        all.add(process);
-        await(node.address(), "PONG", "ping");
-        return process;
+        RedisProcess process = RedisProcess.launch(new ServerSetup(
+                command,
+                node.address(),
+                seen,
+                folder.resolve(name + ".log"),
+                password().orElse("")));
+        ProcessFaultTarget target = new ProcessFaultTarget(host(node.host()), process);
+        all.add(target);
+        process.awaitAnswer();
+        return target;
     }
 
     private Host host(String name) {
@@ -211,7 +218,7 @@ final class RealLab implements Lab, AutoCloseable {
     }
 
     private void await(NodeAddress node, String wanted, String... words) {
-        Eventually.isTrue(
+        Await.until(
                 () -> node.hostAndPort() + " says " + wanted + ", not " + ask(node, words),
                 () -> ask(node, words).contains(wanted));
     }
@@ -288,15 +295,15 @@ final class RealLab implements Lab, AutoCloseable {
     }
 
     private void signal(Fault.OfProcesses fault) throws IOException {
-        List<RealProcess> targets = new ProcessFaults<>(hosts(), all).targets(fault);
+        List<ProcessFaultTarget> targets = new ProcessFaults<>(hosts(), all).targets(fault);
         if (fault instanceof Fault.KillHost killed) {
             network.ifPresent(
                     lines -> lines.awaitWritesUnderWay(host(killed.host()).address()));
             // both at once: while a process ends, its delayed data would still arrive
-            targets.forEach(RealProcess::strike);
+            targets.forEach(ProcessFaultTarget::strike);
             network.ifPresent(lines -> lines.dropFrom(host(killed.host()).address()));
         }
-        for (RealProcess target : targets) {
+        for (ProcessFaultTarget target : targets) {
             ProcessFaults.carryOut(fault.change(), target);
         }
         if (fault instanceof Fault.HealAll) {
@@ -306,7 +313,7 @@ final class RealLab implements Lab, AutoCloseable {
 
     @Override
     public void close() {
-        all.forEach(RealProcess::kill);
+        all.forEach(ProcessFaultTarget::kill);
         network.ifPresent(RealNetwork::close);
         disks.values().forEach(SmallDisk::close);
     }

@@ -2,10 +2,7 @@ package org.clusterarium.app.engine.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ServerGateway;
-import org.clusterarium.app.support.Eventually;
-import org.clusterarium.app.support.RealCluster;
-import org.clusterarium.app.support.RealRedis;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.PositionKeys;
@@ -31,69 +24,52 @@ import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 
 /** Real servers as one side of a migration. Each master has at most one replica. */
-final class Servers implements AutoCloseable {
-    private static final String[] OPTIONS = {"--repl-diskless-sync-delay", "0", "--repl-backlog-size", "16mb"};
+final class MigrationServers implements AutoCloseable {
+    private static final List<String> OPTIONS = List.of("--repl-backlog-size", "16mb");
+    private static final List<String> CLUSTER_OPTIONS =
+            List.of("--cluster-allow-replica-migration", "no", "--cluster-replica-validity-factor", "0");
 
-    private final List<RealRedis> servers = new ArrayList<>();
-    private final List<RealRedis> sentinels = new ArrayList<>();
-    private final List<AutoCloseable> closed = new ArrayList<>();
+    private final TestDeployment deployment;
+    private final List<RedisProcess> servers;
+    private final List<RedisProcess> sentinels;
     private final Client client = new Client();
     private final boolean isCluster;
     private final int shards;
 
-    private Servers(boolean isCluster, int shards) {
+    private MigrationServers(TestDeployment deployment, boolean isCluster, int shards) {
+        this.deployment = deployment;
+        this.servers = deployment.servers();
+        this.sentinels = deployment.sentinels();
         this.isCluster = isCluster;
         this.shards = shards;
-        closed.add(client);
     }
 
-    private static String[] options(String... more) {
-        return Stream.concat(Stream.of(OPTIONS), Stream.of(more)).toArray(String[]::new);
+    private static String[] options(List<String> ofKind, String... more) {
+        return Stream.of(OPTIONS, ofKind, List.of(more)).flatMap(List::stream).toArray(String[]::new);
     }
 
-    static Servers single(TestServer version, String... options) {
-        Servers side = new Servers(false, 1);
-        side.servers.add(RealRedis.start(version, options(options)));
-        side.closed.addAll(side.servers);
-        return side;
+    static MigrationServers single(TestServer version, String... options) {
+        return new MigrationServers(TestDeployment.replicated(version, 0, options(List.of(), options)), false, 1);
     }
 
-    static Servers cluster(TestServer version, int masters, boolean withReplicas, String... options) {
-        Servers side = new Servers(true, masters);
-        int count = withReplicas ? 2 * masters : masters;
-        RealCluster cluster = RealCluster.start(
-                version,
-                masters,
-                count - masters,
-                options(Stream.concat(
-                                Stream.of(
-                                        "--cluster-allow-replica-migration",
-                                        "no",
-                                        "--cluster-replica-validity-factor",
-                                        "0"),
-                                Stream.of(options))
-                        .toArray(String[]::new)));
-        IntStream.range(0, count).mapToObj(cluster::server).forEach(side.servers::add);
-        side.closed.add(cluster);
+    static MigrationServers cluster(TestServer version, int masters, boolean withReplicas, String... options) {
+        TestDeployment cluster =
+                TestDeployment.cluster(version, masters, withReplicas ? masters : 0, options(CLUSTER_OPTIONS, options));
+        MigrationServers side = new MigrationServers(cluster, true, masters);
         side.awaitWhole();
         return side;
     }
 
-    static Servers withSentinel(TestServer version, Path folder) throws IOException {
-        Servers side = single(version);
-        int port = side.seed().port();
-        side.servers.add(RealRedis.start(version, options("--replicaof", "127.0.0.1", "" + port)));
-        side.closed.add(side.servers.getLast());
-        side.awaitWhole();
-        Path file = Files.writeString(
-                Files.createTempFile(folder, "sentinel", ".conf"),
-                "sentinel monitor main 127.0.0.1 " + port
-                        + " 1\nsentinel down-after-milliseconds main 1500\nsentinel failover-timeout main 3000\n");
-        side.sentinels.add(RealRedis.startSentinel(file));
-        side.closed.addAll(side.sentinels);
+    static MigrationServers withSentinel(TestServer version) {
+        TestDeployment group =
+                TestDeployment.replicated(version, 1, options(List.of())).withSentinels(TestServer.REDIS_7, 1);
+        MigrationServers side = new MigrationServers(group, false, 1);
         side.awaitWhole();
         return side;
     }
@@ -120,7 +96,7 @@ final class Servers implements AutoCloseable {
         return servers.stream().map(server -> server.address().withoutBus()).toList();
     }
 
-    RealRedis server(NodeAddress address) {
+    RedisProcess server(NodeAddress address) {
         return servers.get(all().indexOf(address));
     }
 
@@ -138,10 +114,12 @@ final class Servers implements AutoCloseable {
     private Optional<NodeAddress> named(Function<NodeCommand, NodeReply> ask) {
         return sentinels.stream()
                 .findFirst()
-                .flatMap(
-                        any -> ask.apply(NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "main")).items().stream()
-                                .skip(1)
-                                .findFirst())
+                .flatMap(any -> ask
+                        .apply(NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", TestDeployment.MASTER_NAME))
+                        .items()
+                        .stream()
+                        .skip(1)
+                        .findFirst())
                 .flatMap(NodeReply::text)
                 .map(port -> NodeAddress.of("127.0.0.1", Integer.parseInt(port)).withoutBus());
     }
@@ -196,7 +174,7 @@ final class Servers implements AutoCloseable {
 
     /** Until every master has its replica, and all agree. */
     void awaitWhole() {
-        Eventually.isTrue(
+        Await.until(
                 "the servers are whole",
                 () -> masters().size() == shards
                         && all().stream()
@@ -212,7 +190,7 @@ final class Servers implements AutoCloseable {
     }
 
     private boolean isWatched() {
-        return at(seed(), "SENTINEL", "REPLICAS", "main").items().stream()
+        return at(seed(), "SENTINEL", "REPLICAS", TestDeployment.MASTER_NAME).items().stream()
                 .map(NodeReply::fields)
                 .anyMatch(replica -> NodeReply.Text.of("slave").equals(replica.get("flags"))
                         && NodeReply.Text.of("ok").equals(replica.get("master-link-status")));
@@ -230,11 +208,11 @@ final class Servers implements AutoCloseable {
     void killMaster(Random random) {
         NodeAddress master = masters().get(random.nextInt(shards));
         server(master).kill();
-        Eventually.isTrue("a replica has taken over", () -> masters().size() == shards);
+        Await.until("a replica has taken over", () -> masters().size() == shards);
         if (isCluster) {
             server(master).startAgain();
         } else {
-            Eventually.isTrue("the Sentinel knows", () -> !entry(client, 0).equals(master));
+            Await.until("the Sentinel knows", () -> !entry(client, 0).equals(master));
             server(master)
                     .startAgainWith(
                             "--replicaof",
@@ -249,7 +227,7 @@ final class Servers implements AutoCloseable {
         List<NodeAddress> replicas = new ArrayList<>(all());
         replicas.removeAll(masters());
         NodeAddress replica = replicas.get(random.nextInt(replicas.size()));
-        Eventually.isTrue(
+        Await.until(
                 "the replica is master",
                 () -> info(replica, "role").equals("master")
                         || !at(replica, "CLUSTER", "FAILOVER").answered()
@@ -297,7 +275,7 @@ final class Servers implements AutoCloseable {
                             at(from, "CLUSTER", "MYID").text().orElseThrow()))
                     .matches(NodeReply::isOk);
             assertThat(at(from, "CLUSTER", "SETSLOT", slot, "MIGRATING", toId)).matches(NodeReply::isOk);
-            Eventually.isTrue("the slot is empty", () -> {
+            Await.until("the slot is empty", () -> {
                 List<byte[]> keys =
                         at(from, "CLUSTER", "GETKEYSINSLOT", slot, 100).texts();
                 keys.forEach(one -> at(from, "MIGRATE", "127.0.0.1", to.port(), one, 0, 10_000, "REPLACE"));
@@ -306,7 +284,7 @@ final class Servers implements AutoCloseable {
                         && at(from, "CLUSTER", "SETSLOT", slot, "NODE", toId).isOk();
             });
         }
-        Eventually.isTrue(
+        Await.until(
                 "all know the owner",
                 () -> all().stream()
                         .allMatch(server -> view(server)
@@ -352,7 +330,7 @@ final class Servers implements AutoCloseable {
                     case "list" -> words(at(master, "LRANGE", key, 0, -1));
                     case "set" ->
                         at(master, "SMEMBERS", key).items().stream()
-                                .map(Servers::words)
+                                .map(MigrationServers::words)
                                 .sorted()
                                 .toList();
                     case "hash" ->
@@ -382,15 +360,14 @@ final class Servers implements AutoCloseable {
             case NodeReply.Text text -> KeyName.exact(text.bytes());
             case NodeReply.Int whole -> Long.toString(whole.value());
             case NodeReply.Array all ->
-                all.items().stream().map(Servers::words).collect(Collectors.joining(" ", "(", ")"));
+                all.items().stream().map(MigrationServers::words).collect(Collectors.joining(" ", "(", ")"));
             default -> reply.toString();
         };
     }
 
     @Override
     public void close() throws Exception {
-        for (AutoCloseable one : closed) {
-            one.close();
-        }
+        client.close();
+        deployment.close();
     }
 }

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.ServerSetup;
 import org.clusterarium.testservers.TestServer;
 
-/** A cluster node in a process of its own, real or Java, on a loopback port; asked with redis-cli. */
-public final class ServerProcess implements AutoCloseable {
+/** A {@link RedisProcess} as an administrator runs it: started from a configuration file, and operated with redis-cli. */
+public final class CliNode implements AutoCloseable {
     /** Which server a process runs. */
     public enum Kind {
         REDIS_SERVER(TestServer.REDIS_7),
@@ -47,22 +50,26 @@ public final class ServerProcess implements AutoCloseable {
     private final int port;
     private final Path folder;
     private final String password;
-    private List<String> command;
-    private Process process;
+    private RedisProcess process;
 
-    private ServerProcess(Kind kind, int port, Path folder, String password, List<String> program) throws IOException {
+    private CliNode(Kind kind, int port, Path folder, String password, List<String> program) {
         this.kind = kind;
         this.port = port;
         this.folder = folder;
         this.password = password;
-        this.command = new ArrayList<>(program);
-        this.command.add(folder.resolve("redis.conf").toString());
-        this.process = run();
+        this.process = launchProcess(program);
+    }
+
+    private RedisProcess launchProcess(List<String> program) {
+        List<String> command = new ArrayList<>(program);
+        command.add(folder.resolve("redis.conf").toString());
+        return RedisProcess.launch(new ServerSetup(
+                command, NodeAddress.of("127.0.0.1", port), folder, folder.resolve("server.log"), password));
     }
 
     /** Starts a cluster node with AOF and waits until it answers. */
-    public static ServerProcess start(Kind kind, int port, int nodeTimeoutMillis, Path parent) throws IOException {
-        ServerProcess server = launch(kind, port, parent, """
+    public static CliNode start(Kind kind, int port, int nodeTimeoutMillis, Path parent) throws IOException {
+        CliNode server = launch(kind, port, parent, """
                 cluster-enabled yes
                 cluster-node-timeout %d
                 appendonly yes
@@ -72,11 +79,10 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Starts a server without cluster and persistence, as its users do: a Java node by {@code java -jar}, without options. */
-    public static ServerProcess standalone(Kind kind, int port, Path parent) throws IOException {
+    public static CliNode standalone(Kind kind, int port, Path parent) throws IOException {
         List<String> program =
                 kind == Kind.JAVA_NODE ? List.of("java", "-jar", Tools.nodeJar().toString()) : kind.command();
-        ServerProcess server =
-                new ServerProcess(kind, port, configured(kind, port, parent, "save \"\"\n"), "", program);
+        CliNode server = new CliNode(kind, port, configured(kind, port, parent, "save \"\"\n"), "", program);
         server.awaitAnswer();
         return server;
     }
@@ -87,9 +93,9 @@ public final class ServerProcess implements AutoCloseable {
      * @param directives lines of its configuration beside port, folder and log
      * @param password what redis-cli is to authenticate with, empty for none; not written into the configuration
      */
-    public static ServerProcess launch(Kind kind, int port, Path parent, String directives, String password)
+    public static CliNode launch(Kind kind, int port, Path parent, String directives, String password)
             throws IOException {
-        return new ServerProcess(kind, port, configured(kind, port, parent, directives), password, kind.command());
+        return new CliNode(kind, port, configured(kind, port, parent, directives), password, kind.command());
     }
 
     /** Makes the server's folder with its configuration. */
@@ -103,14 +109,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Waits until the server answers PING. */
     public void awaitAnswer() {
-        Await.until("port " + port + " answers", 30, () -> ask("PING").equals("PONG"), this::evidence);
-    }
-
-    private Process run() throws IOException {
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("out.txt").toFile())
-                .start();
+        process.awaitAnswer();
     }
 
     public Kind kind() {
@@ -137,11 +136,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Asks over a connection, which takes a hundredth of what a process takes; empty where the answer is no text, or none comes. */
     public String ask(String... command) {
-        try (RespClient client = RespClient.impatient("127.0.0.1", port, password)) {
-            return client.call(command) instanceof String text ? text : "";
-        } catch (IOException noAnswer) {
-            return "";
-        }
+        return process.ask(command);
     }
 
     /** Runs redis-cli against this node; returns what it printed, without the last line end. */
@@ -185,77 +180,51 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Ends the process as SIGKILL does. */
     public void kill() {
-        process.destroyForcibly();
-        waitForEnd();
+        process.kill();
     }
 
     /** Ends it in order, as SIGTERM does: it saves its data first. */
     public void stop() {
-        process.destroy();
-        waitForEnd();
+        process.stop();
     }
 
     /** SIGSTOP: it hangs, and its connections stay. */
     public void suspend() {
-        Signals.suspend(process);
+        process.pause();
     }
 
     /** SIGCONT. */
     public void proceed() {
-        Signals.proceed(process);
+        process.resume();
     }
 
     /** SIGCONT to all at once. */
-    public static void proceed(List<ServerProcess> servers) {
-        Signals.proceed(servers.stream().map(server -> server.process).toList());
+    public static void proceed(List<CliNode> servers) {
+        RedisProcess.resumeAll(servers.stream().map(server -> server.process).toList());
     }
 
     /** Starts it again from its files. */
-    public void restart() throws IOException {
-        process = run();
+    public void restart() {
+        process.launchAgain();
         awaitAnswer();
     }
 
     /** Stops it in order, and starts another server on its files. */
-    public void upgradeTo(Kind newer) throws IOException {
+    public void upgradeTo(Kind newer) {
         stop();
         kind = newer;
-        command = new ArrayList<>(newer.command());
-        command.add(folder.resolve("redis.conf").toString());
-        restart();
-    }
-
-    private String evidence() {
-        try {
-            return (process.isAlive() ? "it runs" : "it ended with " + process.exitValue()) + "\n"
-                    + Files.readString(folder.resolve("out.txt")) + log();
-        } catch (IOException e) {
-            return e.toString();
-        }
+        process = launchProcess(newer.command());
+        awaitAnswer();
     }
 
     /** The server's log, for messages of failing tests. */
     public String log() {
-        try {
-            return Files.readString(folder.resolve("server.log"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return process.log();
     }
 
     @Override
     public void close() {
-        if (process.isAlive()) {
-            kill();
-        }
-    }
-
-    private void waitForEnd() {
-        try {
-            process.waitFor(60, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        process.close();
     }
 
     /** Runs a program to its end and returns its output. */

@@ -2,44 +2,28 @@ package org.clusterarium.app.window;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.fault.FaultTarget;
+import org.clusterarium.testservers.RedisProcess;
 import org.jspecify.annotations.Nullable;
 
-/** A real server or Sentinel of a {@link RealLab}. Faults are signals. */
-final class RealProcess implements FaultTarget<IOException> {
+/** Makes a server or Sentinel of a {@link RealServerLab} the target of faults. Faults are signals. */
+final class ProcessFaultTarget implements FaultTarget<IOException> {
     private final Host host;
-    private final NodeAddress address;
-    private final List<String> command;
-    private final Path data;
-    private final Path log;
-    private volatile Process process;
+    private final RedisProcess process;
     private volatile boolean isPaused;
     private volatile @Nullable NodeId id;
 
-    RealProcess(Host host, NodeAddress address, List<String> command, Path data, Path log) throws IOException {
+    ProcessFaultTarget(Host host, RedisProcess process) {
         this.host = host;
-        this.address = address;
-        this.command = command;
-        this.data = data;
-        this.log = log;
-        process = launch();
-    }
-
-    private Process launch() throws IOException {
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+        this.process = process;
     }
 
     void identified(NodeId known) {
@@ -53,7 +37,7 @@ final class RealProcess implements FaultTarget<IOException> {
 
     @Override
     public NodeAddress address() {
-        return address;
+        return process.address();
     }
 
     @Override
@@ -71,22 +55,23 @@ final class RealProcess implements FaultTarget<IOException> {
 
     /** Sends SIGKILL, and does not wait. */
     void strike() {
-        process.destroyForcibly();
+        process.killWithoutWaiting();
     }
 
     @Override
     public void kill() {
-        process.destroyForcibly().onExit().join();
+        process.kill();
         isPaused = false;
     }
 
     @Override
-    public void start() throws IOException {
-        process = launch();
+    public void start() {
+        process.launchAgain();
     }
 
     @Override
     public void empty() throws IOException {
+        Path data = process.folder();
         try (Stream<Path> files = Files.walk(data)) {
             files.filter(file -> !file.equals(data) && !file.endsWith("nodes.conf"))
                     .sorted(Comparator.reverseOrder())
@@ -102,24 +87,17 @@ final class RealProcess implements FaultTarget<IOException> {
 
     @Override
     public void pause() {
-        signal("STOP");
+        if (process.isAlive()) {
+            process.pause();
+        }
         isPaused = true;
     }
 
     @Override
     public void resume() {
-        signal("CONT");
-        isPaused = false;
-    }
-
-    private void signal(String name) {
-        try {
-            new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                    .start()
-                    .onExit()
-                    .join();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (process.isAlive()) {
+            process.resume();
         }
+        isPaused = false;
     }
 }

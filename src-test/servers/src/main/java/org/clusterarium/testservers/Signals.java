@@ -1,0 +1,42 @@
+package org.clusterarium.testservers;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Signals for which Java has no method. */
+public final class Signals {
+    private Signals() {}
+
+    /** SIGSTOP: the process hangs, and its connections stay. */
+    public static void suspend(Process process) {
+        send("-STOP", List.of(process));
+    }
+
+    /** SIGCONT. */
+    public static void proceed(Process process) {
+        proceed(List.of(process));
+    }
+
+    /** SIGCONT to all at once. */
+    static void proceed(List<Process> processes) {
+        send("-CONT", processes);
+    }
+
+    private static void send(String signal, List<Process> processes) {
+        String pids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
+        try {
+            Process kill = new ProcessBuilder("sh", "-c", "kill " + signal + pids)
+                    .redirectErrorStream(true)
+                    .start();
+            String complaint = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (!complaint.isBlank()) {
+                throw new IllegalStateException(complaint);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

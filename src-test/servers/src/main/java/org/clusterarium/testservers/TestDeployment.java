@@ -1,0 +1,180 @@
+package org.clusterarium.testservers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Real servers on consecutive free ports: a cluster, or a master with replicas and optional Sentinels. The masters come first. */
+public final class TestDeployment implements AutoCloseable {
+    /** The name under which Sentinels monitor the master. */
+    public static final String MASTER_NAME = "main";
+
+    private static final List<String> CLUSTER = List.of("--cluster-enabled", "yes", "--cluster-node-timeout", "1000");
+
+    private final List<RedisProcess> servers = new ArrayList<>();
+    private final List<RedisProcess> sentinels = new ArrayList<>();
+
+    private TestDeployment() {}
+
+    /** As {@link #cluster(TestServer, int, int, String...)}, of Redis 7.0. */
+    public static TestDeployment cluster(int masters, int replicas, String... options) {
+        return cluster(TestServer.REDIS_7, masters, replicas, options);
+    }
+
+    /**
+     * Starts a cluster that covers all slots, with a node timeout of one second.
+     *
+     * @param replicas in the whole cluster; they are assigned to the masters in turn
+     * @param options for every server; they must not set a password for the default user
+     */
+    public static TestDeployment cluster(TestServer version, int masters, int replicas, String... options) {
+        return clusterOf(ServerSetup.withoutSyncDelay(version), masters, replicas, options);
+    }
+
+    /** Starts a cluster of Java nodes, each in its own process. */
+    public static TestDeployment clusterOfJavaNodes(int masters, int replicas) {
+        // their first answer takes longer, and a handshake must end within the node timeout
+        return clusterOf(ServerSetup.javaNode(), masters, replicas, "--cluster-node-timeout", "5000");
+    }
+
+    private static TestDeployment clusterOf(List<String> program, int masters, int replicas, String... options) {
+        return new TestDeployment().orClose(cluster -> {
+            int port = FreePorts.next(masters + replicas);
+            for (int i = 0; i < masters + replicas; i++) {
+                cluster.add(program, port + i, CLUSTER, options);
+            }
+            cluster.formCluster(masters);
+        });
+    }
+
+    /** Starts a master and its replicas, and waits until all replicas are in sync. */
+    public static TestDeployment replicated(TestServer version, int replicas, String... options) {
+        List<String> program = ServerSetup.withoutSyncDelay(version);
+        return new TestDeployment().orClose(group -> {
+            int port = FreePorts.next(1 + replicas);
+            group.add(program, port, List.of(), options);
+            for (int i = 1; i <= replicas; i++) {
+                group.add(program, port + i, List.of("--replicaof", RedisProcess.LOOPBACK, "" + port), options);
+            }
+            for (RedisProcess replica : group.servers.subList(1, 1 + replicas)) {
+                awaitReply(replica, "master_link_status:up", "INFO", "replication");
+                awaitReply(
+                        group.server(0), "port=" + replica.address().port() + ",state=online", "INFO", "replication");
+            }
+        });
+    }
+
+    /**
+     * Adds Sentinels to a {@link #replicated} deployment, and waits until they know each other and the replicas. The quorum is their majority. They
+     * consider a master down after 1.5 seconds.
+     */
+    public TestDeployment withSentinels(TestServer version, int count) {
+        NodeAddress master = server(0).address();
+        String lines = String.join(
+                "\n",
+                "sentinel monitor " + MASTER_NAME + " " + master.host() + " " + master.port() + " " + (count / 2 + 1),
+                "sentinel down-after-milliseconds " + MASTER_NAME + " 1500",
+                "sentinel failover-timeout " + MASTER_NAME + " 3000\n");
+        return orClose(group -> {
+            for (int i = 0; i < count; i++) {
+                sentinels.add(RedisProcess.startSentinel(version, lines));
+            }
+            String complete = ",slaves=" + (servers.size() - 1) + ",sentinels=" + count;
+            sentinels.forEach(sentinel -> awaitReply(sentinel, complete, "INFO", "sentinel"));
+        });
+    }
+
+    public RedisProcess server(int index) {
+        return servers.get(index);
+    }
+
+    /** The masters and replicas, without the Sentinels. */
+    public List<RedisProcess> servers() {
+        return List.copyOf(servers);
+    }
+
+    public List<RedisProcess> sentinels() {
+        return List.copyOf(sentinels);
+    }
+
+    /** The addresses of the masters and replicas. */
+    public List<NodeAddress> addresses() {
+        return servers.stream().map(RedisProcess::address).toList();
+    }
+
+    /** Sends a command to one server, and does not follow redirects. */
+    public NodeReply send(int server, String name, String... arguments) {
+        return server(server).send(name, arguments);
+    }
+
+    /** Sends a command to all masters and replicas, and expects OK. */
+    public void everywhere(String name, String... arguments) {
+        servers.forEach(server -> expectOk(server, name, arguments));
+    }
+
+    @Override
+    public void close() {
+        sentinels.forEach(RedisProcess::close);
+        servers.forEach(RedisProcess::close);
+    }
+
+    /** Runs a step of the setup. If it fails, no process is left running. */
+    private TestDeployment orClose(Consumer<TestDeployment> step) {
+        try {
+            step.accept(this);
+            return this;
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void add(List<String> program, int port, List<String> role, String... options) {
+        String[] all = Stream.concat(role.stream(), Stream.of(options)).toArray(String[]::new);
+        servers.add(RedisProcess.startProgram(program, NodeAddress.of(RedisProcess.LOOPBACK, port), all));
+    }
+
+    private void formCluster(int masters) {
+        servers.forEach(server -> awaitReply(server, "PONG", "PING"));
+        assignSlots(masters);
+        for (NodeAddress other : addresses().subList(1, servers.size())) {
+            expectOk(server(0), "CLUSTER", "MEET", other.host(), "" + other.port(), "" + other.busPort());
+        }
+        for (int i = masters; i < servers.size(); i++) {
+            String master = send(i % masters, "CLUSTER", "MYID").text().orElseThrow();
+            awaitReply(server(i), master, "CLUSTER", "NODES");
+            expectOk(server(i), "CLUSTER", "REPLICATE", master);
+        }
+        Await.until("the cluster is ok", () -> servers.stream().allMatch(this::isOk));
+    }
+
+    private void assignSlots(int masters) {
+        int share = HashSlot.COUNT / masters;
+        for (int i = 0; i < masters; i++) {
+            int last = i == masters - 1 ? HashSlot.COUNT - 1 : (i + 1) * share - 1;
+            expectOk(server(i), "CLUSTER", "ADDSLOTSRANGE", "" + (i * share), "" + last);
+            expectOk(server(i), "CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
+        }
+    }
+
+    private boolean isOk(RedisProcess server) {
+        String info = server.send("CLUSTER", "INFO").exact();
+        return info.contains("cluster_state:ok") && info.contains("cluster_known_nodes:" + servers.size());
+    }
+
+    private static void awaitReply(RedisProcess server, String wanted, String name, String... arguments) {
+        Await.until(
+                server.address().hostAndPort() + " answers " + name + " with " + wanted,
+                () -> server.send(name, arguments).exact().contains(wanted));
+    }
+
+    private static void expectOk(RedisProcess server, String name, String... arguments) {
+        assertEquals(NodeReply.Text.OK, server.send(name, arguments), name + " " + String.join(" ", arguments));
+    }
+}
